@@ -55,10 +55,10 @@ Descriptor connect_to(const SocketAddress& address) {
   return socket;
 }
 
-using BioPtr = std::unique_ptr<BIO, decltype(&BIO_free_all)>;
+using BioChain = std::unique_ptr<BIO, decltype(&BIO_free_all)>;
 
-BioPtr over(const Descriptor& socket) {
-  BioPtr connection{BIO_new_socket(socket.get(), BIO_NOCLOSE), BIO_free_all};
+BioChain over(const Descriptor& socket) {
+  BioChain connection{BIO_new_socket(socket.get(), BIO_NOCLOSE), BIO_free_all};
   return connection ? std::move(connection) : throw std::bad_alloc{};
 }
 
@@ -73,7 +73,7 @@ Reply ask_by_https(const SocketAddress& address) {
   const std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)> context{SSL_CTX_new(TLS_client_method()),
                                                                   SSL_CTX_free};
   const Descriptor socket = connect_to(address);
-  BioPtr connection{BIO_new_ssl(context.get(), 1), BIO_free_all};
+  BioChain connection{BIO_new_ssl(context.get(), 1), BIO_free_all};
   if (!connection) {
     throw std::bad_alloc{};
   }

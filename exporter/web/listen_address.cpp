@@ -12,7 +12,7 @@
 namespace corosync_exporter::web {
 namespace {
 
-[[noreturn]] void refuse(std::string_view text, std::string_view complaint) {
+[[noreturn]] void cannot_parse(std::string_view text, std::string_view complaint) {
   throw std::invalid_argument("\"" + std::string(text) + "\" " + std::string(complaint));
 }
 
@@ -25,24 +25,25 @@ Halves split(std::string_view text) {
   if (text.starts_with('[')) {
     const auto end = text.find(']');
     if (end == std::string_view::npos) {
-      refuse(text, "lacks the closing bracket of its IPv6 address");
+      cannot_parse(text, "lacks the closing bracket of its IPv6 address");
     }
     std::string host{text.substr(1, end - 1)};
     in6_addr ignored{};
     if (inet_pton(AF_INET6, host.c_str(), &ignored) != 1) {
-      refuse(text, "has no IPv6 address between its brackets");
+      cannot_parse(text, "has no IPv6 address between its brackets");
     }
     if (end + 1 == text.size() || text[end + 1] != ':') {
-      refuse(text, "has no :port after the bracket");
+      cannot_parse(text, "has no :port after the bracket");
     }
     return {.host = std::move(host), .port = text.substr(end + 2)};
   }
   const auto colon = text.find(':');
   if (colon == std::string_view::npos) {
-    refuse(text, "has no port: write host:port, :port or [::1]:port");
+    cannot_parse(text, "has no port: write host:port, :port or [::1]:port");
   }
   if (text.find(':', colon + 1) != std::string_view::npos) {
-    refuse(text, "has more than one colon: an IPv6 address is written in brackets, [::1]:port");
+    cannot_parse(text,
+                 "has more than one colon: an IPv6 address is written in brackets, [::1]:port");
   }
   return {.host = std::string(text.substr(0, colon)), .port = text.substr(colon + 1)};
 }
@@ -57,11 +58,11 @@ bool is_host_character(char c) {
 ListenAddress parse_listen_address(std::string_view text) {
   auto [host, digits] = split(text);
   if (!text.starts_with('[') && !std::ranges::all_of(host, is_host_character)) {
-    refuse(text, "has a host that is neither a name nor an address");
+    cannot_parse(text, "has a host that is neither a name nor an address");
   }
   const auto port = parse_number<std::uint16_t>(digits);
   if (!port) {
-    refuse(text, "has no port from 0 to 65535 after the colon");
+    cannot_parse(text, "has no port from 0 to 65535 after the colon");
   }
   return {.host = std::move(host), .port = *port};
 }

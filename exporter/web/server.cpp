@@ -61,7 +61,7 @@ std::vector<std::uint16_t> ports_of(const mg_context* context) {
   return ports;
 }
 
-using ContextPtr = std::unique_ptr<mg_context, decltype(&mg_stop)>;
+using CivetwebPtr = std::unique_ptr<mg_context, decltype(&mg_stop)>;
 
 // Threads that start while this object exists block all signals, and leave them to the thread that
 // waits for signals.
@@ -184,7 +184,7 @@ class Server::Core {
   }
 
  private:
-  ContextPtr start(const std::string& ports) {
+  CivetwebPtr start(const std::string& ports) {
     mg_callbacks callbacks{};
     callbacks.init_thread = on_thread;
     callbacks.external_ssl_ctx = on_tls;
@@ -207,7 +207,7 @@ class Server::Core {
                        "enable_auth_domain_check", "no", static_cast<const char*>(nullptr)};
     const SignalsBlocked blocked;
     use_gate(&gate_);
-    ContextPtr context{mg_start(&callbacks, this, options.data()), mg_stop};
+    CivetwebPtr context{mg_start(&callbacks, this, options.data()), mg_stop};
     use_gate(nullptr);
     return context;
   }
@@ -428,7 +428,7 @@ class Server::Core {
   Connections connections_{limits};
   Gate gate_;
 
-  ContextPtr context_{nullptr, mg_stop};  // last, so that its threads end first
+  CivetwebPtr context_{nullptr, mg_stop};  // last, so that its threads end first
 };
 
 Server::Server(std::span<const ListenAddress> addresses, std::vector<Route> routes,

@@ -17,7 +17,7 @@
 namespace corosync_exporter::web {
 namespace {
 
-[[noreturn]] void refuse(const ListenAddress& address, const std::string& reason) {
+[[noreturn]] void cannot_listen(const ListenAddress& address, const std::string& reason) {
   throw CannotListen("cannot listen on " + to_string(address) + ": " + reason);
 }
 
@@ -41,7 +41,7 @@ SocketAddress resolve(const ListenAddress& asked, bool has_ipv6) {
   const int failed = getaddrinfo(asked.host.empty() ? nullptr : asked.host.c_str(),
                                  std::to_string(asked.port).c_str(), &hints, &raw);
   if (failed != 0) {
-    refuse(asked, failed == EAI_SYSTEM ? system_error(errno) : gai_strerror(failed));
+    cannot_listen(asked, failed == EAI_SYSTEM ? system_error(errno) : gai_strerror(failed));
   }
   const std::unique_ptr<addrinfo, decltype(&freeaddrinfo)> found{raw, freeaddrinfo};
   const addrinfo* chosen = found.get();
@@ -52,7 +52,7 @@ SocketAddress resolve(const ListenAddress& asked, bool has_ipv6) {
     chosen = found.get();
   }
   if (chosen->ai_family == AF_INET6 && !has_ipv6) {
-    refuse(asked, "the HTTP library of this build has no IPv6");
+    cannot_listen(asked, "the HTTP library of this build has no IPv6");
   }
   SocketAddress address{
       .asked = asked, .length = chosen->ai_addrlen, .both_families = both_families};
@@ -78,7 +78,7 @@ std::string numeric(const SocketAddress& address) {
   const int failed = getnameinfo(address.get(), address.length, host.data(), host.size(), nullptr,
                                  0, NI_NUMERICHOST);
   if (failed != 0) {
-    refuse(address.asked, gai_strerror(failed));
+    cannot_listen(address.asked, gai_strerror(failed));
   }
   return to_string(ListenAddress{.host = host.data(), .port = address.asked.port});
 }
@@ -107,7 +107,7 @@ void try_to_listen(std::span<const SocketAddress> addresses) {
          setsockopt(descriptor, IPPROTO_IPV6, IPV6_V6ONLY, &ipv6_only, sizeof(ipv6_only)) == 0) &&
         bind(descriptor, address.get(), address.length) == 0 && listen(descriptor, 1) == 0;
     if (!listens) {
-      refuse(address.asked, system_error(errno));
+      cannot_listen(address.asked, system_error(errno));
     }
   }
 }

@@ -38,13 +38,15 @@ TEST(ListenAddressTest, LeadingZerosOfAPortAreIgnored) {
   EXPECT_EQ(parse_listen_address(":09100").port, 9100);
 }
 
-struct Wrong {
+struct WrongAddress {
   std::string text;
   std::string complaint;
 };
-void PrintTo(const Wrong& row, std::ostream* out) { *out << testing::PrintToString(row.text); }
+void PrintTo(const WrongAddress& row, std::ostream* out) {
+  *out << testing::PrintToString(row.text);
+}
 
-class WrongAddressTest : public testing::TestWithParam<Wrong> {};
+class WrongAddressTest : public testing::TestWithParam<WrongAddress> {};
 
 TEST_P(WrongAddressTest, IsRefusedWithItsTextAndTheReason) {
   try {
@@ -63,20 +65,21 @@ constexpr const char* wrong_host = "has a host that is neither a name nor an add
 INSTANTIATE_TEST_SUITE_P(
     , WrongAddressTest,
     testing::Values(
-        Wrong{"", no_port}, Wrong{"9100", no_port}, Wrong{"localhost", no_port},
-        Wrong{":", wrong_port}, Wrong{":65536", wrong_port}, Wrong{":-1", wrong_port},
-        Wrong{":+1", wrong_port}, Wrong{": 1", wrong_port}, Wrong{":1 ", wrong_port},
-        Wrong{":0x50", wrong_port}, Wrong{":http", wrong_port},
-        Wrong{":99999999999999999999", wrong_port},
-        Wrong{"::1:80",
-              "has more than one colon: an IPv6 address is written in brackets, [::1]:port"},
-        Wrong{"[::1", "lacks the closing bracket of its IPv6 address"},
-        Wrong{"[::1]", "has no :port after the bracket"},
-        Wrong{"[::1]80", "has no :port after the bracket"}, Wrong{"[::1]:", wrong_port},
-        Wrong{"[]:80", wrong_ipv6}, Wrong{"[127.0.0.1]:80", wrong_ipv6},
-        Wrong{"[fe80::1%eth0]:80", wrong_ipv6}, Wrong{"a b:80", wrong_host},
-        Wrong{"http//x:80", wrong_host}, Wrong{"a,b:80", wrong_host},
-        Wrong{"a\nb:80", wrong_host}));
+        WrongAddress{"", no_port}, WrongAddress{"9100", no_port},
+        WrongAddress{"localhost", no_port}, WrongAddress{":", wrong_port},
+        WrongAddress{":65536", wrong_port}, WrongAddress{":-1", wrong_port},
+        WrongAddress{":+1", wrong_port}, WrongAddress{": 1", wrong_port},
+        WrongAddress{":1 ", wrong_port}, WrongAddress{":0x50", wrong_port},
+        WrongAddress{":http", wrong_port}, WrongAddress{":99999999999999999999", wrong_port},
+        WrongAddress{"::1:80",
+                     "has more than one colon: an IPv6 address is written in brackets, [::1]:port"},
+        WrongAddress{"[::1", "lacks the closing bracket of its IPv6 address"},
+        WrongAddress{"[::1]", "has no :port after the bracket"},
+        WrongAddress{"[::1]80", "has no :port after the bracket"},
+        WrongAddress{"[::1]:", wrong_port}, WrongAddress{"[]:80", wrong_ipv6},
+        WrongAddress{"[127.0.0.1]:80", wrong_ipv6}, WrongAddress{"[fe80::1%eth0]:80", wrong_ipv6},
+        WrongAddress{"a b:80", wrong_host}, WrongAddress{"http//x:80", wrong_host},
+        WrongAddress{"a,b:80", wrong_host}, WrongAddress{"a\nb:80", wrong_host}));
 
 }  // namespace
 }  // namespace corosync_exporter::web

@@ -139,7 +139,7 @@ std::string common_name(const X509* certificate) {
 
 // --- clients --------------------------------------------------------------------------------
 
-struct Client {
+struct TlsClient {
   int min_version = 0;
   int max_version = 0;
   std::optional<Identity> identity{};
@@ -150,7 +150,8 @@ struct Client {
 // The two ends of a connection, without a network.
 class Connection {
  public:
-  Connection(SSL_CTX* server, const Client& client) : client_context_(SSL_CTX_new(TLS_method())) {
+  Connection(SSL_CTX* server, const TlsClient& client)
+      : client_context_(SSL_CTX_new(TLS_method())) {
     SSL_CTX* context = client_context_.get();
     SSL_CTX_set_security_level(context, 0);
     SSL_CTX_set_min_proto_version(context, client.min_version);
@@ -217,7 +218,7 @@ class Connection {
   ConnectionPtr server_;
 };
 
-bool agrees(const TlsContext& tls, const Client& client = {}) {
+bool agrees(const TlsContext& tls, const TlsClient& client = {}) {
   return Connection{tls.get(), client}.handshake();
 }
 
@@ -545,8 +546,8 @@ TEST_F(TlsTest, TheConfiguredSideDecidesTheOrderOfCipherSuites) {
   TlsSettings some = settings();
   some.cipher_suites = {"TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
                         "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"};
-  const Client client{.max_version = TLS1_2_VERSION,
-                      .ciphers = "ECDHE-ECDSA-AES128-GCM-SHA256:ECDHE-ECDSA-AES256-GCM-SHA384"};
+  const TlsClient client{.max_version = TLS1_2_VERSION,
+                         .ciphers = "ECDHE-ECDSA-AES128-GCM-SHA256:ECDHE-ECDSA-AES256-GCM-SHA384"};
   TlsContext tls{some};
   Connection first{tls.get(), client};
   ASSERT_TRUE(first.handshake());
@@ -670,8 +671,8 @@ TEST_F(TlsTest, ARenewedCertificateIsUsedAfterAReload) {
 
 TEST_F(TlsTest, ClientRequirementsChangeWithTheSettingsAndTheCaFile) {
   const Identity other = make_ca("other");
-  const Client ours{.identity = make_leaf("client", ca_)};
-  const Client others{.identity = make_leaf("client", other)};
+  const TlsClient ours{.identity = make_leaf("client", ca_)};
+  const TlsClient others{.identity = make_leaf("client", other)};
   TlsContext tls{settings()};
   EXPECT_TRUE(agrees(tls));
   EXPECT_TRUE(tls.reload(settings(ClientAuth::require_and_verify)));
@@ -703,7 +704,7 @@ TEST_F(TlsTest, VersionsCurvesAndCiphersChangeWithTheSettings) {
 }
 
 TEST_F(TlsTest, OldVersionsAreEnabledAndDisabledWithTheSettings) {
-  const Client old{.min_version = TLS1_1_VERSION, .max_version = TLS1_1_VERSION};
+  const TlsClient old{.min_version = TLS1_1_VERSION, .max_version = TLS1_1_VERSION};
   TlsContext tls{settings()};
   EXPECT_FALSE(agrees(tls, old));
   TlsSettings lenient = settings();
@@ -780,7 +781,7 @@ TEST_F(TlsTest, HandshakesAndReloadsMayRunAtTheSameTime) {
 TEST_F(TlsTest, AStackOf100KiBIsEnough) {
   struct Work {
     TlsSettings settings;
-    Client client;
+    TlsClient client;
     bool agreed = false;
   } work;
   const KeyPtr key{EVP_RSA_gen(4096), EVP_PKEY_free};
