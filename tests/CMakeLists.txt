@@ -25,8 +25,9 @@ set(skipped 77) # what a test exits with that cannot run here; it says why
 add_subdirectory(unit)
 
 # Runs check-SCRIPT with the other arguments. Most take seconds; the limits allow for a busy machine.
+# With nice, they use the CPU time that the tests on clusters leave.
 function(add_check name script)
-  add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-${script} ${ARGN})
+  add_test(NAME ${name} COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/check-${script} ${ARGN})
   set_tests_properties(${name} PROPERTIES LABELS static SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
 endfunction()
 
@@ -123,8 +124,10 @@ if(NOT COROSYNC_EXPORTER_SANITIZE MATCHES thread)
   endforeach()
   # These take longest, so they start first. Without this, ctest would know that only from its second run on.
   set(cost 100)
-  foreach(name IN ITEMS alerts_have_tests cluster_may_stop_options cluster_links cluster_alerts alerts web_status_page
-      cluster_totem cluster_may_stop cluster_configurations cluster_membership cluster_outages cluster_quorum_options)
+  foreach(name IN ITEMS alerts_have_tests cluster_may_stop_options cluster_harm cluster_alerts alerts cluster_dashboards
+      web_status_page cluster_links cluster_totem cluster_outages cluster_kept cluster_quorum_options
+      alerts_inhibited_notices_faults cluster_may_stop cluster_fake_qdevice cluster_secured cluster_frozen
+      cluster_membership cluster_access cluster_qdevice cluster_configurations)
     set_tests_properties(${name} PROPERTIES COST ${cost})
     math(EXPR cost "${cost} - 1")
   endforeach()

@@ -4,7 +4,7 @@
 find_package(GTest REQUIRED)
 
 # Tests take longer to compile than to run. So they are not optimised, and UndefinedBehaviorSanitizer checks
-# the program, but not the tests: the slowest file then compiles in 15 s instead of 24 s.
+# the program, but not the tests.
 function(is_quick_to_compile target)
   set_target_properties(${target} PROPERTIES QUICK_TO_COMPILE ON)
   target_compile_options(${target} PRIVATE $<$<CONFIG:Debug>:-O0>)
@@ -37,7 +37,10 @@ function(add_unit_tests name)
   add_dependencies(unit_tests ${name})
   # One test for each executable: with a sanitizer, starting a process takes longer than most tests.
   add_test(NAME ${name} COMMAND ${name})
-  set_tests_properties(${name} PROPERTIES LABELS unit RUN_SERIAL ${arg_MEASURES_TIME} TIMEOUT 1200)
+  set_tests_properties(${name} PROPERTIES LABELS unit TIMEOUT 1200)
+  if(arg_MEASURES_TIME) # so that fewer tests run beside it
+    set_tests_properties(${name} PROPERTIES PROCESSORS 3)
+  endif()
 endfunction()
 
 add_unit_tests(base_tests
