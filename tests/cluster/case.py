@@ -211,11 +211,10 @@ class ClusterCase(unittest.TestCase):
     def _agreeing_page(self, exporter):
         before = self._expected(exporter.node)
         page = exporter.page()
+        if differences := _differences(page, before):
+            raise AssertionError('\n'.join(['they differ:', *differences]))
         if self._expected(exporter.node) != before:
             raise AssertionError("corosync's state changed during the scrape")
-        differences = _differences(page, before)
-        if differences:
-            raise AssertionError('\n'.join(['they differ:', *differences]))
         return page
 
     def _expected(self, node):
