@@ -508,8 +508,8 @@ class Corosync {
     for (auto& [handle, connection] : connections_) {
       for (const Track& track : connection->tracks_of_keys) {
         if (key.starts_with(track.prefix)) {
-          connection->queue([handle = handle, track, key, event] {
-            track.notify(handle, 0, event, key.c_str(), {}, {}, track.context);
+          connection->queue([owner = handle, track, key, event] {
+            track.notify(owner, 0, event, key.c_str(), {}, {}, track.context);
           });
         }
       }
