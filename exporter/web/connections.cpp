@@ -23,8 +23,10 @@ constexpr std::chrono::milliseconds standstill{100};
 // A thread needs at most this time to notice that its client was shut down.
 constexpr std::chrono::milliseconds time_to_end{20};
 
+pollfd end_of(int client) { return {.fd = client, .events = POLLRDHUP, .revents = 0}; }
+
 bool has_hung_up(int client) {
-  pollfd end{.fd = client, .events = POLLRDHUP, .revents = 0};
+  pollfd end = end_of(client);
   return ::poll(&end, 1, 0) > 0;
 }
 
@@ -59,23 +61,23 @@ std::optional<int> Connections::excess() {
   if (open_.size() <= limits_.all) {
     return std::nullopt;
   }
-  auto last = open_.end();
-  for (auto known = open_.begin(); known != open_.end(); ++known) {
-    if (known->is_served) {
-      continue;
-    }
-    if (has_hung_up(known->descriptor)) {
-      last = known;
-      break;
-    }
-    if (last == open_.end() || known->place >= last->place) {
-      last = known;
+  const Connection* last = nullptr;
+  std::vector<pollfd> ends;
+  for (const Connection& known : open_) {
+    if (!known.is_served) {
+      ends.push_back(end_of(known.descriptor));
+      if (last == nullptr || known.place >= last->place) {
+        last = &known;
+      }
     }
   }
-  if (last == open_.end()) {
+  if (last == nullptr) {
     return std::nullopt;
   }
-  const int descriptor = last->descriptor;
+  // One call for all: during a flood, this runs for each new connection, and scrapes wait for it.
+  ::poll(ends.data(), ends.size(), 0);
+  const auto hung_up = std::ranges::find_if(ends, [](pollfd end) { return end.revents != 0; });
+  const int descriptor = hung_up != ends.end() ? hung_up->fd : last->descriptor;
   take_out(descriptor);
   return descriptor;
 }
