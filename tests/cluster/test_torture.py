@@ -212,11 +212,12 @@ class TortureTest(case.ClusterCase):
                 page, seconds = exporter.scrape(elsewhere)
                 slowest = max(slowest, seconds)
         self.assertLess(slowest, SCRAPE_SECONDS)
-        refused = page.find('corosync_exporter_http_requests_total', code='429')
+        # If the flood is slow, each new connection ends an old one (400) instead of being refused (429).
+        refused = sum(page.total('corosync_exporter_http_requests_total', code=code) for code in ('400', '429'))
         if says:
             self.assertGreater(refused, 0)
         else:
-            self.assertIsNone(refused, 'a client that sends nothing must stay in the kernel')
+            self.assertEqual(refused, 0, 'a client that sends nothing must stay in the kernel')
         self.assertLessEqual(exporter.log().count('level=warn'), MOST_LINES)
         self.assertNotIn('level=error', exporter.log())
         self._wait_for_descriptors(exporter, descriptors, elsewhere)
