@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Metrics of the totem protocol and of corosync itself, short freezes, and collectors that are off."""
 
+import collections
 import os
 import re
 import signal
@@ -203,22 +204,26 @@ class TotemTest(health.HealthCase):
         self.assertTrue(totem[0])
         self.assertEqual(totem[1:], [totem[0], set(), set()])
 
-        all_of_it, links_off, totem_off, both_off = self._calls_per_reading(exporters)
-        # A reading of cfg asks for the local node id, and for the links to each other node.
-        self.assertEqual([calls[CFG] for calls in (all_of_it, links_off, totem_off, both_off)],
-                         [3, 1, 3, 1])
         # With both collectors off, there is no connection to the statistics map.
         def connections():
             requests = self.lab.requests(1)
             return [len(requests.get(exporter.pid, {}).get(CMAP, ())) for exporter in exporters]
         # After a cancelled call, the exporter connects again only for the next reading.
         wait_until(lambda: connections() == [2, 2, 2, 1], 30, 'three have two connections, one has one')
-        self.assertLess(both_off[CMAP], 10)
-        # Links: at least 20 keys for each of the four. Totem: at least 20 keys.
-        self.assertGreater(all_of_it[CMAP] - links_off[CMAP], 4 * 20)
-        self.assertGreater(all_of_it[CMAP] - totem_off[CMAP], 20)
-        self.assertAlmostEqual(all_of_it[CMAP] - links_off[CMAP],
-                               totem_off[CMAP] - both_off[CMAP])
+
+        readings = self._whole_readings(exporters)
+
+        def make_only_their_calls():
+            (all_of_it, links_off, totem_off, both_off), cfg = zip(*next(readings))
+            # A reading of cfg asks for the local node id, and for the links to each other node.
+            self.assertEqual(cfg, (3, 1, 3, 1))
+            self.assertLess(both_off, 10)
+            # Links: at least 20 keys for each of the four. Totem: at least 20 keys.
+            self.assertGreater(all_of_it - links_off, 4 * 20)
+            self.assertGreater(all_of_it - totem_off, 20)
+            self.assertEqual(all_of_it - links_off, totem_off - both_off)
+            return True
+        wait_until(make_only_their_calls, 120, 'only the collectors that are on make calls', pause=0.5)
 
     def _assert_shows_crypto(self, expected, words):
         exporter = self.start_polling_exporter(1)
@@ -245,29 +250,26 @@ class TotemTest(health.HealthCase):
         youngest = min(page.series('corosync_exporter_source_age_seconds').values())
         return youngest - self._in_flight_on(page) < INTERVAL_SECONDS / 2
 
-    def _calls_per_reading(self, exporters):
-        """The calls in each reading of each exporter: [{service: calls}]."""
-        start = None
+    def _whole_readings(self, exporters):
+        """Yields the largest reading so far that each exporter has made twice: [(calls to cmap, calls to cfg)].
 
-        def some_readings():
-            nonlocal start
-            now = self._calls(exporters)
-            # On a busy machine, an exporter may replace a connection, and the new one counts from 0.
-            if not start or any(new.get(service, 0) < calls for old, new in zip(start, now)
-                                for service, calls in old.items()):
-                start = now
-                return None
-            calls = [{service: new[service] - old[service] for service in (CMAP, CFG, VOTEQUORUM)}
-                     for new, old in zip(now, start)]
-            return calls if all(count[VOTEQUORUM] > 10 for count in calls) else None
-        # Each reading makes four calls to votequorum: one for the local node, and one for each node.
-        return [{service: count / (calls[VOTEQUORUM] / 4) for service, count in calls.items()}
-                for calls in wait_until(some_readings, 120, 'some readings', pause=0.5)]
+        On a busy machine, some readings leave out statistics of a link, or read a new scheduling pause.
+        """
+        seen = [collections.Counter() for _ in exporters]
+        now = self._calls(exporters)
+        while True:
+            before, now = now, self._calls(exporters)
+            for readings, old, new in zip(seen, before, now):
+                calls = new - old
+                if calls[VOTEQUORUM] == 4:  # one reading: a call for the local node, and one for each node
+                    readings[calls[CMAP], calls[CFG]] += 1
+            yield [max((reading for reading, times in readings.items() if times > 1), default=(0, 0))
+                   for readings in seen]
 
     def _calls(self, exporters):
         def between_readings():
             first, second = (
-                [{service: sum(counts) for service, counts in requests[exporter.pid].items()}
+                [collections.Counter({service: sum(counts) for service, counts in requests[exporter.pid].items()})
                  for exporter in exporters]
                 for requests in (self.lab.requests(1) for _ in range(2)))
             return first if first == second else None
