@@ -6,7 +6,7 @@ import time
 
 import bench
 from certificates import Authority
-from exporter import Exporter
+from exporter import TRY_SECONDS, Exporter
 from flood import DAWDLERS, HALF_A_HANDSHAKE, Flood
 from namespaces import Client
 
@@ -57,7 +57,7 @@ def _beside(cluster, flags, tls, how, crowd, seconds):
             end = time.monotonic() + seconds
             while time.monotonic() < end:
                 try:
-                    times.append(server.scrape()[1])
+                    times.append(server.scrape(timeout=TRY_SECONDS)[1])
                 except OSError:
                     failures += 1
                 time.sleep(PAUSE)

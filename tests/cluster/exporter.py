@@ -16,7 +16,12 @@ from waiting import wait_until
 
 _ROOT = pathlib.Path(__file__).resolve().parents[2]
 
-HANG_SECONDS = 30  # an exporter that still runs this long after SIGTERM hangs
+# An exporter hangs if it needs this long for an answer, or to end after SIGTERM. Tests that limit these times
+# use the seconds that scrape() and stop() return.
+HANG_SECONDS = 30
+
+# The timeout of requests that may get no answer.
+TRY_SECONDS = 5
 
 _SANITIZER = re.compile(r'^.*(?:ERROR: \w+Sanitizer|WARNING: ThreadSanitizer|: runtime error: ).*$',
                         re.MULTILINE)
@@ -97,7 +102,7 @@ class Exporter:
     def log(self):
         return self._stderr.read_text(errors='replace')
 
-    def get(self, path, method='GET', client=None, timeout=5):
+    def get(self, path, method='GET', client=None, timeout=HANG_SECONDS):
         return namespaces.request(self._holder, self.port, path, method, timeout,
                                   client=client or self.client)
 
@@ -105,7 +110,7 @@ class Exporter:
         """A new TCP connection, without a TLS handshake."""
         return namespaces.connect(self._holder, self.port, source)
 
-    def scrape(self, client=None, timeout=5):
+    def scrape(self, client=None, timeout=HANG_SECONDS):
         """The page, and the seconds that the scrape took, measured by a Stopwatch."""
         watch = Stopwatch()
         answer = self.get('/metrics', client=client, timeout=timeout)
@@ -125,7 +130,7 @@ class Exporter:
     def answers(self):
         """Whether it accepts a connection and answers."""
         try:
-            return self.get('/-/healthy').status == 200
+            return self.get('/-/healthy', timeout=TRY_SECONDS).status == 200
         except OSError:
             return False
 

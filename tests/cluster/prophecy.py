@@ -5,6 +5,7 @@ import dataclasses
 import json
 import time
 
+from exporter import TRY_SECONDS
 from judge import LATE_SECONDS
 
 ANSWERS = {200: True, 409: False, 503: None}
@@ -26,7 +27,7 @@ class Prophecy:
         """Asks the exporter. None if it has no such member, or does not answer."""
         begin = time.time()
         try:
-            answer = exporter.get(f'/api/v1/may-stop?node={stopping}')
+            answer = exporter.get(f'/api/v1/may-stop?node={stopping}', timeout=TRY_SECONDS)
         except OSError:
             return None
         if answer.status not in ANSWERS:

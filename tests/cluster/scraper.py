@@ -5,6 +5,8 @@ import dataclasses
 import threading
 import time
 
+from exporter import TRY_SECONDS
+
 
 @dataclasses.dataclass(frozen=True)
 class Scrape:
@@ -51,7 +53,7 @@ class Scraper:
             begin = time.time()
             text, error = None, ''
             try:
-                answer = self._exporter.get('/metrics')
+                answer = self._exporter.get('/metrics', timeout=TRY_SECONDS)
                 if answer.status == 200:
                     text = answer.body
                 else:

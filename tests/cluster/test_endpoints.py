@@ -166,13 +166,13 @@ class EndpointsTest(case.ClusterCase):
         for flag in ('--version', '--help', '--once'):
             with self.subTest(flag=flag), open('/dev/full', 'wb') as full:
                 done = subprocess.run(self.lab.command(1, exporter.program(), flag),
-                                      stdout=full, stderr=subprocess.PIPE, text=True, timeout=30)
+                                      stdout=full, stderr=subprocess.PIPE, text=True, timeout=exporter.HANG_SECONDS)
                 self.assertEqual(done.returncode, 1)
                 self.assertIn('cannot write to stdout', done.stderr)
 
     def _once(self):
         return subprocess.run(self.lab.command(1, exporter.program(), '--once'),
-                              capture_output=True, text=True, timeout=10)
+                              capture_output=True, text=True, timeout=exporter.HANG_SECONDS)
 
 
 if __name__ == '__main__':

@@ -320,12 +320,12 @@ class SecuredTest(PrometheusCase):
             try:
                 wait_until(lambda: exporter.page().total('corosync_exporter_http_requests_total',
                                                          code='401') >= 12, 20, 'all have guessed')
-                answer = exporter.get('/metrics', client=namespaces.Client(headers=basic(*new)))
+                _, seconds = exporter.scrape(namespaces.Client(headers=basic(*new)))
             finally:
                 ends.set()
             for each in guesses:
                 each.result()
-        self.assertEqual(answer.status, 200)
+        self.assertLess(seconds, 5)
         told = re.findall(r'wrong user or password" address=127\.0\.[1-6]\.1\n', exporter.log())
         self.assertEqual(len(told), 5)
 
@@ -487,7 +487,7 @@ class SecuredTest(PrometheusCase):
                 done = subprocess.run(
                     self.lab.command(1, exporter.program(), f'--web.config.file={file}',
                                      f'--web.listen-address=127.0.0.1:{case.FIRST_PORT}'),
-                    capture_output=True, text=True, timeout=10)
+                    capture_output=True, text=True, timeout=exporter.HANG_SECONDS)
                 self.assertEqual((done.returncode, done.stdout), (2, ''), done.stderr)
                 self.assertRegex(done.stderr, r'\A[^\n]+\n\Z')
                 self.assertIn(complaint, done.stderr)
