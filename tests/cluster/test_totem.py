@@ -214,7 +214,7 @@ class TotemTest(health.HealthCase):
         readings = self._whole_readings(exporters)
 
         def make_only_their_calls():
-            (all_of_it, links_off, totem_off, both_off), cfg = zip(*next(readings))
+            (all_of_it, links_off, totem_off, both_off), cfg = zip(*readings())
             # A reading of cfg asks for the local node id, and for the links to each other node.
             self.assertEqual(cfg, (3, 1, 3, 1))
             self.assertLess(both_off, 10)
@@ -251,20 +251,24 @@ class TotemTest(health.HealthCase):
         return youngest - self._in_flight_on(page) < INTERVAL_SECONDS / 2
 
     def _whole_readings(self, exporters):
-        """Yields the largest reading so far that each exporter has made twice: [(calls to cmap, calls to cfg)].
+        """A function to poll. It returns the largest reading that each exporter has recently made twice:
+        [(calls to cmap, calls to cfg)].
 
         On a busy machine, some readings leave out statistics of a link, or read a new scheduling pause.
         """
-        seen = [collections.Counter() for _ in exporters]
+        seen = [collections.deque(maxlen=6) for _ in exporters]
         now = self._calls(exporters)
-        while True:
+
+        def largest():
+            nonlocal now
             before, now = now, self._calls(exporters)
             for readings, old, new in zip(seen, before, now):
                 calls = new - old
                 if calls[VOTEQUORUM] == 4:  # one reading: a call for the local node, and one for each node
-                    readings[calls[CMAP], calls[CFG]] += 1
-            yield [max((reading for reading, times in readings.items() if times > 1), default=(0, 0))
-                   for readings in seen]
+                    readings.append((calls[CMAP], calls[CFG]))
+            return [max((reading for reading in readings if readings.count(reading) > 1), default=(0, 0))
+                    for readings in seen]
+        return largest
 
     def _calls(self, exporters):
         def between_readings():
