@@ -3,12 +3,14 @@
 """Slow, persistent and faulty clients must not delay the scrapes of others."""
 
 import contextlib
+import math
 import os
 import pathlib
 import random
 import re
 import socket
 import statistics
+import sys
 import time
 import unittest
 
@@ -287,11 +289,18 @@ class TortureTest(case.ClusterCase):
 
 
 def _slowest_scrape(exporter, client, crowd, timeout):
-    """The seconds of the client's slowest scrape beside this crowd: the arguments of a Flood for each kind."""
+    """The seconds of the client's slowest scrape beside this crowd: the arguments of a Flood for each kind.
+
+    Infinite if a scrape fails. On a busy machine, this client may be so slow that it has to leave, too.
+    """
     with contextlib.ExitStack() as floods:
         for how in crowd:
             floods.enter_context(Flood(exporter, CROWD_SIZE, **how))
-        return max(exporter.scrape(client, timeout=timeout)[1] for _ in every(0.1, CROWD_SECONDS))
+        try:
+            return max(exporter.scrape(client, timeout=timeout)[1] for _ in every(0.1, CROWD_SECONDS))
+        except OSError as error:
+            print(f'a scrape failed: {error!r}', file=sys.stderr)
+            return math.inf
 
 
 def large_page():
