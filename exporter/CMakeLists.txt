@@ -129,9 +129,11 @@ endif()
 # before the options that harden the build.
 set_source_files_properties(web/hooks.cpp PROPERTIES
   COMPILE_DEFINITIONS "${CIVETWEB_HOOKS}" COMPILE_OPTIONS -U_FORTIFY_SOURCE)
-# With sanitizers and without optimisation, this file is too slow for the floods of test_torture.py.
+# With sanitizers and without optimisation, these are too slow for the floods and the 256 nodes of test_torture.py.
 if(COROSYNC_EXPORTER_SANITIZE)
   set_source_files_properties(web/connections.cpp PROPERTIES COMPILE_OPTIONS -O2)
+  target_compile_options(model PRIVATE -O1)
+  target_compile_options(exposition PRIVATE -O1)
 endif()
 
 add_library(options STATIC options/options.cpp)
