@@ -70,27 +70,41 @@ add_test(NAME packages_for_rpm
 set_tests_properties(flow_control_is_found packages_for_rpm
   PROPERTIES LABELS static SKIP_RETURN_CODE ${skipped} TIMEOUT 120)
 
-# These use the package of the release, whatever this build is. They build it, so only one may run at a time.
+# These test the release, whatever this build is. A test with the lock "compiler" builds something, so only one of
+# them runs at a time.
 add_test(NAME package
-  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-package ${PROJECT_SOURCE_DIR})
+  COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/check-package ${PROJECT_SOURCE_DIR})
 set_tests_properties(package PROPERTIES
-  LABELS "static;release" RESOURCE_LOCK release SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
+  LABELS "static;release" RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
 # This uses the release build, if there is one.
 add_test(NAME quickstart
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-quickstart ${PROJECT_SOURCE_DIR})
 set_tests_properties(quickstart PROPERTIES
-  LABELS "cluster;release" RESOURCE_LOCK release SKIP_RETURN_CODE ${skipped} TIMEOUT 300)
+  LABELS "cluster;release" DEPENDS package SKIP_RETURN_CODE ${skipped} TIMEOUT 300)
 foreach(suite bookworm trixie)
   add_test(NAME package_on_${suite}
     COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/package/test_package.py ${suite})
   set_tests_properties(package_on_${suite} PROPERTIES
-    LABELS long RESOURCE_LOCK release SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
+    LABELS long RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
 endforeach()
 
-add_test(NAME release COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-release ${PROJECT_SOURCE_DIR})
+add_test(NAME release COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/check-release ${PROJECT_SOURCE_DIR})
 add_test(NAME image COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/image/test_image.py)
 set_tests_properties(release image PROPERTIES
-  LABELS long SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
+  LABELS long RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
+
+# Other builds of the sources. With nice, they use the CPU time that the long tests on clusters leave.
+foreach(script IN ITEMS tidy coverage compilers cross)
+  add_test(NAME ${script} COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/${script})
+endforeach()
+add_test(NAME versions_build COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/versions --build-only)
+set_tests_properties(tidy coverage compilers cross versions_build PROPERTIES
+  LABELS long RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
+
+# Runs alone, because some of its tests do.
+add_test(NAME versions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/versions)
+set_tests_properties(versions PROPERTIES
+  LABELS long DEPENDS versions_build RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
 
 # Tests that the benchmarks work, and that a leak would be noticed. The figures are not judged, but no
 # callback may be lost, and nothing may leak. Both build the preset "bench".
@@ -124,7 +138,7 @@ if(NOT COROSYNC_EXPORTER_SANITIZE MATCHES thread)
   endforeach()
   # These take longest, so they start first. Without this, ctest would know that only from its second run on.
   set(cost 100)
-  foreach(name IN ITEMS alerts_have_tests cluster_may_stop_options cluster_harm cluster_alerts alerts cluster_dashboards
+  foreach(name IN ITEMS package alerts_have_tests cluster_may_stop_options cluster_harm cluster_alerts alerts cluster_dashboards
       web_status_page cluster_links cluster_totem cluster_outages cluster_kept cluster_quorum_options
       alerts_inhibited_notices_faults cluster_may_stop cluster_fake_qdevice cluster_secured cluster_frozen
       cluster_membership cluster_access cluster_qdevice cluster_configurations)
@@ -138,14 +152,14 @@ if(NOT COROSYNC_EXPORTER_SANITIZE MATCHES thread)
   # scrape beside hundreds of slow clients uses all of the CPU.
   set_tests_properties(cluster_truth cluster_torture PROPERTIES RUN_SERIAL TRUE)
 
-  # Runs alone, because it measures times.
+  # This test and the next one measure times, so they do not run beside each other.
   add_test(NAME cluster_alerts_all
     COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/long_alerts.py)
   set_tests_properties(cluster_alerts_all PROPERTIES
     LABELS long
     ENVIRONMENT COROSYNC_EXPORTER=$<TARGET_FILE:corosync-exporter>
     SKIP_RETURN_CODE ${skipped}
-    RUN_SERIAL TRUE
+    RESOURCE_LOCK stopwatch
     TIMEOUT 3600)
 
   # The same test for half an hour instead of two minutes.
@@ -155,7 +169,7 @@ if(NOT COROSYNC_EXPORTER_SANITIZE MATCHES thread)
     LABELS "cluster;long"
     ENVIRONMENT COROSYNC_EXPORTER=$<TARGET_FILE:corosync-exporter>
     SKIP_RETURN_CODE ${skipped}
-    RUN_SERIAL TRUE
+    RESOURCE_LOCK stopwatch
     TIMEOUT 3600)
 
   # Prometheus keeps its connections for an hour instead of a minute. Starts first, because tests that run alone

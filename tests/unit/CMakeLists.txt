@@ -75,7 +75,7 @@ add_unit_tests(every_cluster_tests
 # It takes longer to run than to compile.
 set_target_properties(every_cluster_tests PROPERTIES QUICK_TO_COMPILE OFF)
 target_compile_options(every_cluster_tests PRIVATE -O2)
-add_test(NAME every_cluster_and_vote COMMAND every_cluster_tests)
+add_test(NAME every_cluster_and_vote COMMAND nice $<TARGET_FILE:every_cluster_tests>)
 set_tests_properties(every_cluster_and_vote PROPERTIES
   LABELS long ENVIRONMENT EVERY_CLUSTER=1 TIMEOUT 1800)
 
