@@ -1,7 +1,13 @@
-# Everything that ctest runs, by label: unit; static (checks of the sources and of rendered pages); release
-# (needs the release build); cluster (real corosync, needs root); web (the same in a browser); fuzz (in a
-# separate build); thorough (takes minutes; tests/run skips it, and tests/run --ci does not); long (takes many
-# minutes; only tests/run --all runs it).
+# Everything that ctest runs. Each test has one label, and tests/run selects tests by these:
+#
+#   label             the test                                                first run by
+#   unit, static      of one directory; checks the sources or rendered pages  tests/run --fast
+#   cluster, web      needs root: with real corosync; also with a browser     tests/run
+#   release           needs the release build                                 tests/run
+#   static_thorough,
+#   cluster_thorough  takes minutes                                           tests/run --ci
+#   fuzz              is in a separate build                                  tests/run --ci
+#   long              takes many minutes                                      tests/run --all
 
 if(COROSYNC_EXPORTER_BENCHMARKS OR COROSYNC_EXPORTER_TESTS)
   add_subdirectory(cluster)
@@ -59,7 +65,7 @@ add_check(compose compose ${PROJECT_SOURCE_DIR} $<TARGET_FILE:corosync-exporter>
 add_check(compose_notices_faults compose ${PROJECT_SOURCE_DIR} $<TARGET_FILE:corosync-exporter> --self-test)
 # Each rule needs a test that fails without it.
 add_check(alerts_have_tests alerts ${PROJECT_SOURCE_DIR} --self-test-rules)
-set_tests_properties(compose_notices_faults alerts_have_tests PROPERTIES LABELS thorough TIMEOUT 3600)
+set_tests_properties(compose_notices_faults alerts_have_tests PROPERTIES LABELS static_thorough TIMEOUT 3600)
 
 # Otherwise, libqb's clients would not use our function, and requests would wait in corosync
 # (flow_control.cpp).
@@ -75,21 +81,21 @@ set_tests_properties(flow_control_is_found packages_for_rpm
 add_test(NAME package
   COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/check-package ${PROJECT_SOURCE_DIR})
 set_tests_properties(package PROPERTIES
-  LABELS "static;release" RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
+  LABELS release RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
 # This uses the release build, if there is one.
 add_test(NAME quickstart
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-quickstart ${PROJECT_SOURCE_DIR})
 set_tests_properties(quickstart PROPERTIES
-  LABELS "cluster;release" DEPENDS package SKIP_RETURN_CODE ${skipped} TIMEOUT 300)
+  LABELS release DEPENDS package SKIP_RETURN_CODE ${skipped} TIMEOUT 300)
 foreach(suite bookworm trixie)
   add_test(NAME package_on_${suite}
-    COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/package/test_package.py ${suite})
+    COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/package/test_package.py ${suite})
   set_tests_properties(package_on_${suite} PROPERTIES
     LABELS long RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
 endforeach()
 
 add_test(NAME release COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/check-release ${PROJECT_SOURCE_DIR})
-add_test(NAME image COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/image/test_image.py)
+add_test(NAME image COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/image/test_image.py)
 set_tests_properties(release image PROPERTIES
   LABELS long RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
 
@@ -147,12 +153,13 @@ if(NOT COROSYNC_EXPORTER_SANITIZE MATCHES thread)
   endforeach()
   # Each takes minutes: a cluster for each option of votequorum; hostile clients; syncs without end.
   set_tests_properties(cluster_may_stop_options cluster_torture cluster_harm PROPERTIES
-    LABELS "cluster;thorough" TIMEOUT 1800)
+    LABELS cluster_thorough TIMEOUT 1800)
   # Run alone, because they measure times: the length of each quorum loss must be correct within 50 ms, and a
   # scrape beside hundreds of slow clients uses all of the CPU.
   set_tests_properties(cluster_truth cluster_torture PROPERTIES RUN_SERIAL TRUE)
 
-  # This test and the next one measure times, so they do not run beside each other.
+  # This test and the next one measure times, so they do not run beside each other. The builds beside them
+  # have a lower priority.
   add_test(NAME cluster_alerts_all
     COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/long_alerts.py)
   set_tests_properties(cluster_alerts_all PROPERTIES
@@ -166,7 +173,7 @@ if(NOT COROSYNC_EXPORTER_SANITIZE MATCHES thread)
   add_test(NAME cluster_truth_long
     COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/test_truth.py --duration 900)
   set_tests_properties(cluster_truth_long PROPERTIES
-    LABELS "cluster;long"
+    LABELS long
     ENVIRONMENT COROSYNC_EXPORTER=$<TARGET_FILE:corosync-exporter>
     SKIP_RETURN_CODE ${skipped}
     RESOURCE_LOCK stopwatch
@@ -176,7 +183,7 @@ if(NOT COROSYNC_EXPORTER_SANITIZE MATCHES thread)
   # wait for its end.
   add_test(NAME cluster_kept_long COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/test_kept.py)
   set_tests_properties(cluster_kept_long PROPERTIES
-    LABELS "cluster;long"
+    LABELS long
     ENVIRONMENT "COROSYNC_EXPORTER=$<TARGET_FILE:corosync-exporter>;COROSYNC_EXPORTER_KEPT_SECONDS=3600"
     SKIP_RETURN_CODE ${skipped}
     COST 200
