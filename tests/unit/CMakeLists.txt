@@ -24,16 +24,34 @@ add_library(page_text STATIC page_text.cpp)
 target_link_libraries(page_text PUBLIC project_options GTest::gtest)
 is_quick_to_compile(page_text)
 
+# Saves two seconds for each executable after the first one, base_tests. Not with ccache, because it would not store
+# the results.
+function(share_precompiled_headers target)
+  if(NOT CMAKE_CXX_COMPILER_ID STREQUAL Clang OR CMAKE_CXX_COMPILER_LAUNCHER)
+    return()
+  endif()
+  target_compile_options(${target} PRIVATE -pthread) # some have it from libqb, and all must agree
+  if(target STREQUAL base_tests)
+    target_precompile_headers(${target} PRIVATE <gmock/gmock.h>
+      <algorithm> <chrono> <condition_variable> <filesystem> <fstream> <future> <random> <regex> <thread> <variant>)
+  else()
+    target_precompile_headers(${target} REUSE_FROM base_tests)
+  endif()
+endfunction()
+
 add_custom_target(unit_tests) # all of them
 
 function(add_unit_tests name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "MEASURES_TIME" "" "SOURCES;LIBRARIES")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "MEASURES_TIME;OPTIMISED" "" "SOURCES;LIBRARIES")
   add_executable(${name} ${arg_SOURCES})
   target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
   target_compile_definitions(${name} PRIVATE
     GOLDEN_DIRECTORY="${CMAKE_CURRENT_SOURCE_DIR}/golden")
   target_link_libraries(${name} PRIVATE ${arg_LIBRARIES} GTest::gmock GTest::gtest_main)
-  is_quick_to_compile(${name})
+  if(NOT arg_OPTIMISED)
+    is_quick_to_compile(${name})
+    share_precompiled_headers(${name})
+  endif()
   add_dependencies(unit_tests ${name})
   # One test for each executable: with a sanitizer, starting a process takes longer than most tests.
   add_test(NAME ${name} COMMAND ${name})
@@ -69,11 +87,10 @@ add_unit_tests(model_tests
     view_test.cpp
   LIBRARIES model print_model)
 
-add_unit_tests(every_cluster_tests
+# It takes longer to run than to compile.
+add_unit_tests(every_cluster_tests OPTIMISED
   SOURCES every_cluster_test.cpp
   LIBRARIES model)
-# It takes longer to run than to compile.
-set_target_properties(every_cluster_tests PROPERTIES QUICK_TO_COMPILE OFF)
 target_compile_options(every_cluster_tests PRIVATE -O2)
 add_test(NAME every_cluster_and_vote COMMAND nice $<TARGET_FILE:every_cluster_tests>)
 set_tests_properties(every_cluster_and_vote PROPERTIES
