@@ -149,17 +149,20 @@ class TotemTest(health.HealthCase):
         before = exporter.page().value('corosync_scheduling_pauses_total')
         position = self.lab.log_end(2)
 
-        for _ in range(3):
+        def logged():
+            return sum('was not scheduled' in line.text for line in self.lab.log(2, position))
+
+        # A freeze may not count: just after a reload, corosync still compares it with the previous token timeout.
+        def pause():
             self.lab.freeze(2)
             time.sleep(SHORT_PAUSE_SECONDS)
             self.lab.thaw(2)
             time.sleep(0.2)
+            return logged() >= 3
+        wait_until(pause, 15, 'corosync has logged three pauses')
 
-        def are_counted():  # and those of a machine that stalls
-            pauses = sum('was not scheduled' in line.text for line in self.lab.log(2, position))
-            counted = exporter.page().value('corosync_scheduling_pauses_total') - before
-            return pauses >= 3 and counted == pauses
-        wait_until(are_counted, 30, 'all pauses are counted')
+        wait_until(lambda: exporter.page().value('corosync_scheduling_pauses_total') - before == logged(),
+                   30, 'all pauses are counted')
 
     def test_readings_are_correct_after_a_freeze_during_a_reading(self):
         exporter = self.start_connected_exporter(
