@@ -136,6 +136,11 @@ void check_agreement(const Options& options) {
                      " is too short: it must be at least " + spell(least) + ", twice " +
                      poll_interval_flag);
   }
+  // Each gives the exit status another meaning.
+  if (std::ranges::count(std::array{options.once, options.may_stop.has_value(), options.healthy},
+                         true) > 1) {
+    throw UsageError("only one of --once, --may-stop and --healthy may be given");
+  }
   if (options.healthy &&
       std::ranges::find(options.listen_addresses, 0, &web::ListenAddress::port) !=
           options.listen_addresses.end()) {

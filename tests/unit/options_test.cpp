@@ -75,7 +75,7 @@ TEST(OptionsTest, MayStopIsAboutThisNodeOrTheNamedNodes) {
   EXPECT_EQ(options({"--may-stop=node2"}).may_stop, Nodes{"node2"});
   EXPECT_EQ(options({"--may-stop=node2,3"}).may_stop, (Nodes{"node2", "3"}));
   EXPECT_TRUE(options({"--healthy"}).healthy);
-  EXPECT_EQ(options({"--may-stop", "--once"}).may_stop, Nodes{});
+  EXPECT_EQ(options({"--may-stop", "--no-collector.links"}).may_stop, Nodes{});
 }
 
 TEST(OptionsTest, AValueMayBeASeparateArgument) {
@@ -168,6 +168,10 @@ INSTANTIATE_TEST_SUITE_P(
                 "The following argument was not expected: :2"},
         Refusal{{"--healthy", "--web.listen-address=:0"},
                 "--healthy: cannot know which port the exporter took for port 0"},
+        Refusal{{"--may-stop=2,3", "--healthy"},
+                "only one of --once, --may-stop and --healthy may be given"},
+        Refusal{{"--once", "--may-stop"},
+                "only one of --once, --may-stop and --healthy may be given"},
         Refusal{{"--once=perhaps"}, "Could not convert: --once = perhaps"},
         Refusal{{"--log.level"}, "--log.level: 1 required LEVEL missing"},
         Refusal{{"--log.level=", "debug"}, "--log.level= has no value"},
