@@ -285,6 +285,24 @@ void set_ciphers(SSL_CTX* context, const TlsSettings& settings) {
   }
 }
 
+// Up to TLS 1.2, each cipher suite needs one kind of key. Those for ECDSA also accept EdDSA.
+void check_ciphers_fit_key(SSL_CTX* context, const TlsSettings& settings) {
+  if (settings.max_version == TlsVersion::tls13) {
+    return;
+  }
+  const EVP_PKEY* const key = SSL_CTX_get0_privatekey(context);
+  const bool is_rsa = EVP_PKEY_is_a(key, "RSA") == 1 || EVP_PKEY_is_a(key, "RSA-PSS") == 1;
+  const STACK_OF(SSL_CIPHER)* ciphers = SSL_CTX_get_ciphers(context);
+  for (int i = 0; i < sk_SSL_CIPHER_num(ciphers); ++i) {
+    const int kind = SSL_CIPHER_get_auth_nid(sk_SSL_CIPHER_value(ciphers, i));
+    if (kind == (is_rsa ? NID_auth_rsa : NID_auth_ecdsa)) {
+      return;
+    }
+  }
+  refuse("cipher_suites", std::string{"the certificate needs one with "} +
+                              (is_rsa ? "RSA" : "ECDSA") + " in its name");
+}
+
 void set_groups(SSL_CTX* context, const TlsSettings& settings) {
   constexpr std::array<std::pair<std::string_view, std::string_view>, 4> known{
       {{"CurveP256", "P-256"},
@@ -415,6 +433,7 @@ ContextPtr load(const TlsSettings& settings) {
   set_ciphers(context.get(), settings);
   set_groups(context.get(), settings);
   set_certificate(context.get(), settings);
+  check_ciphers_fit_key(context.get(), settings);
   set_client_auth(context.get(), settings);
   return context;
 }

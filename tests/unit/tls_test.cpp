@@ -884,6 +884,8 @@ TEST_F(TlsTest, AnInvalidSettingIsReported) {
   some.cipher_suites = {"TLS_AES_128_GCM_SHA256"};
   some.max_version = TlsVersion::tls12;
   EXPECT_EQ(complaint(some), "cipher_suites: are all of TLS 1.3, which is above max_version");
+  some.cipher_suites = {"TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"};
+  EXPECT_EQ(complaint(some), "cipher_suites: the certificate needs one with ECDSA in its name");
   some = settings();
   some.curve_preferences = {"X25519", "P-256"};
   EXPECT_EQ(complaint(some), "curve_preferences: \"P-256\" is unknown");
