@@ -232,7 +232,7 @@ inline constexpr auto cluster_table = std::to_array<Description>({
      .more = "Calculated by votequorum's rules: votes, `two_node`, `auto_tie_breaker` and "
              "`last_man_standing`. With `allow_downscale`, it is about a crash of the node. Absent "
              "while not quorate, and if the answer is unknown, for example because a quorum device "
-             "would decide.",
+             "would decide, or another member is not reachable.",
      .source = "the votes, the flags and cmap `quorum.auto_tie_breaker_node`"},
     {.name = "corosync_membership_changes_total",
      .unit = "changes",

@@ -145,9 +145,8 @@ Decision decide(const Partition& partition, const Demand& demand,
           Cause::tie_breaker};
 }
 
-}  // namespace
-
-Foretold foretell(const Partition& partition, const std::vector<NodeId>& stopping, Stop how) {
+// The outlook if the membership is still true.
+Foretold by_the_rules(const Partition& partition, const std::vector<NodeId>& stopping, Stop how) {
   const Remaining rest{partition.members, stopping};
   const std::uint32_t votes = rest.votes();
   Demand demand{.required = partition.required, .expected = partition.expected};
@@ -204,16 +203,29 @@ Foretold foretell(const Partition& partition, const std::vector<NodeId>& stoppin
   return found(decision.outlook, decision.cause);
 }
 
-namespace {
+std::optional<Cause> doubt_about(const Partition& partition, const Remaining& rest) {
+  if (partition.is_busy) {
+    return Cause::busy;
+  }
+  if (std::ranges::any_of(partition.unreachable, [&](NodeId id) { return rest.contains(id); })) {
+    return Cause::unreachable;
+  }
+  return std::nullopt;
+}
 
-std::optional<NodeId> find_member(const View& view, std::string_view name_or_id) {
+// Corosync accepts several nodes with the same name.
+std::vector<NodeId> find_members(const View& view, std::string_view name_or_id) {
+  std::vector<NodeId> found;
   for (const auto& [id, node] : view.state().nodes) {
     if (node.name == name_or_id && view.member(id) == true) {
-      return id;
+      found.push_back(id);
     }
   }
   const auto id = parse_number<std::uint32_t>(name_or_id);
-  return id && view.member(NodeId{*id}) == true ? std::optional{NodeId{*id}} : std::nullopt;
+  if (found.empty() && id && view.member(NodeId{*id}) == true) {
+    found.push_back(NodeId{*id});
+  }
+  return found;
 }
 
 // Whether the name of a member has not been read yet.
@@ -229,15 +241,17 @@ std::optional<std::vector<NodeId>> members_named(const View& view,
                                                  const std::vector<std::string>& names) {
   std::vector<NodeId> ids;
   for (const std::string& name : names) {
-    const auto id = find_member(view, name);
-    if (!id && has_nameless_member(view)) {
+    const auto found = find_members(view, name);
+    if (found.empty() && has_nameless_member(view)) {
       return std::nullopt;
     }
-    if (!id) {
+    if (found.empty()) {
       throw NoSuchMember{name};
     }
-    if (std::ranges::find(ids, *id) == ids.end()) {
-      ids.push_back(*id);
+    for (const NodeId id : found) {
+      if (std::ranges::find(ids, id) == ids.end()) {
+        ids.push_back(id);
+      }
     }
   }
   if (ids.empty() && view.local_node()) {
@@ -247,6 +261,17 @@ std::optional<std::vector<NodeId>> members_named(const View& view,
 }
 
 }  // namespace
+
+Foretold foretell(const Partition& partition, const std::vector<NodeId>& stopping, Stop how) {
+  Foretold foretold = by_the_rules(partition, stopping, how);
+  // A no remains: fewer members do not make a stop safe, and some scripts stop only at a no.
+  if (const auto doubt = doubt_about(partition, {partition.members, stopping});
+      doubt && foretold.outlook != Outlook::lost) {
+    foretold.outlook = Outlook::unknown;
+    foretold.cause = *doubt;
+  }
+  return foretold;
+}
 
 std::variant<Partition, Cause> partition_of(const View& view) {
   if (!view.is_up()) {
@@ -271,7 +296,8 @@ std::variant<Partition, Cause> partition_of(const View& view) {
                       .last_man_standing = votes->last_man_standing,
                       .auto_tie_breaker = votes->auto_tie_breaker,
                       .allow_downscale = votes->allow_downscale,
-                      .rules = view.quorum_rules()};
+                      .rules = view.quorum_rules(),
+                      .is_busy = view.state().sources.at(Source::votequorum).interrupted};
   Partition::Device device{.votes = votes->qdevice.value_or(0),
                            .cast = view.device_cast().value_or(0)};
   for (const NodeId id : view.membership()->members) {
@@ -280,6 +306,9 @@ std::variant<Partition, Cause> partition_of(const View& view) {
       return Cause::not_read;
     }
     partition.members[id] = voter->second.votes;
+    if (view.reachable(id) == false) {
+      partition.unreachable.push_back(id);
+    }
     if (const auto& own = voter->second.qdevice; own && own->casting_vote) {
       device.voting_on.push_back(id);
       device.master_wins |= own->master_wins;

@@ -43,6 +43,10 @@ struct Partition {
     std::vector<NodeId> voting_on{};  // the members on which it casts its votes now
   };
   std::optional<Device> device{};
+  // Signs that the membership may be old. Corosync drops a dead node only after the token and
+  // consensus timeouts, which may be a minute.
+  std::vector<NodeId> unreachable{};  // members to which no link is up
+  bool is_busy = false;               // corosync did not answer the last reading of the votes
 };
 
 enum class Outlook { quorate, lost, unknown };
@@ -57,6 +61,8 @@ enum class Cause {
   no_quorum,          // this node is not quorate, or there is no quorum provider
   forming,            // a new membership is forming
   not_read,           // the votes of this membership are not known yet
+  busy,               // corosync did not answer the last reading, so it may hang
+  unreachable,        // a member that would remain may be gone already
   device,             // the quorum device will decide again
   last_man_standing,  // its window may end at any moment, which lowers the required votes
   allow_downscale,    // it changes expected and required votes each time a node leaves
@@ -85,13 +91,13 @@ class NoSuchMember : public std::runtime_error {
 // The partition of this node, or the reason why no answer is possible now.
 [[nodiscard]] std::variant<Partition, Cause> partition_of(const View& view);
 
-// The outlook if all nodes in `stopping` are down at the same time. REQUIRES: they are members, and
-// each is listed once.
+// The outlook if all nodes in `stopping` are down at the same time. While the membership may be
+// old, it is `lost` or `unknown`. REQUIRES: they are members, and each is listed once.
 [[nodiscard]] Foretold foretell(const Partition& partition, const std::vector<NodeId>& stopping,
                                 Stop how);
-// The same for nodes given by name, or by id in decimal. If `names` is empty, the answer is about
-// this node. Throws NoSuchMember if there is no such member, except while the members or their
-// names are unknown.
+// The same for nodes given by name, or by id in decimal. A name stands for all members that have
+// it. If `names` is empty, the answer is about this node. Throws NoSuchMember if there is no such
+// member, except while the members or their names are unknown.
 [[nodiscard]] Foretold foretell(const View& view, const std::vector<std::string>& names, Stop how);
 
 // Why the other nodes may not be ready to take over services, although they keep quorum.

@@ -95,6 +95,11 @@ const std::map<NodeId, Reachability>& View::reachability() const {
   return known_.reachability ? state_.present->reachability.map() : unknown;
 }
 
+std::optional<bool> View::reachable(NodeId id) const {
+  const auto node = reachability().find(id);
+  return node != reachability().end() ? std::optional{node->second.reachable} : std::nullopt;
+}
+
 std::optional<LinkNumber> View::last_link_to(NodeId id) const {
   const auto node = reachability().find(id);
   if (node == reachability().end() || node->second.links.size() < 2) {

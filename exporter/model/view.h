@@ -50,6 +50,8 @@ class View {
   [[nodiscard]] std::string device_info_of(NodeId id) const;
   // For each node except this one.
   [[nodiscard]] const std::map<NodeId, Reachability>& reachability() const;
+  // Whether any link to the node is up. Always empty for this node.
+  [[nodiscard]] std::optional<bool> reachable(NodeId id) const;
   // The connected link to a node, if all its other links are down. Empty if it has only one link.
   [[nodiscard]] std::optional<LinkNumber> last_link_to(NodeId id) const;
   [[nodiscard]] const std::map<LinkId, LinkStatistics>& link_statistics() const;

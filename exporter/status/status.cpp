@@ -51,11 +51,6 @@ std::vector<LinkView> links_of(const View& view, NodeId id) {
   return views;
 }
 
-std::optional<bool> reachable(const View& view, NodeId id) {
-  const auto found = view.reachability().find(id);
-  return found != view.reachability().end() ? std::optional{found->second.reachable} : std::nullopt;
-}
-
 // Whether quorum is lost if this member fails and others remain. With unequal votes, a tie breaker
 // or a quorum device, this may be true for some members only. Empty if it cannot be known.
 std::optional<bool> is_needed(const Partition& partition, NodeId id) {
@@ -81,7 +76,7 @@ std::vector<NodeView> nodes_of(const View& view) {
                      .member = view.member(id),
                      .missing = view.member(id) == false && (node.configured || !has_node_list),
                      .votes = view.votes_of(id),
-                     .reachable = reachable(view, id),
+                     .reachable = view.reachable(id),
                      .qdevice = device != nullptr ? std::optional{*device} : std::nullopt,
                      .device_info = view.device_info_of(id),
                      .joins = node.joins,

@@ -458,6 +458,10 @@ std::string reason_for(const Foretold& foretold) {
       return "a new membership is forming, or cannot be formed";
     case Cause::not_read:
       return "not all values that decide this have been read yet";
+    case Cause::busy:
+      return "corosync is busy or hangs, so its membership may be old";
+    case Cause::unreachable:
+      return against + ", but another member is not reachable and may be gone";
     case Cause::device:
       return against + ", and the quorum device may or may not vote";
     case Cause::last_man_standing:
@@ -492,7 +496,7 @@ std::vector<std::string> in_words(const Concerns& concerns) {
 }
 
 std::string_view name_of(Cause cause) {
-  static constexpr std::array<std::pair<Cause, std::string_view>, 11> names{{
+  static constexpr std::array<std::pair<Cause, std::string_view>, 13> names{{
       {Cause::votes, "votes"},
       {Cause::tie_breaker, "tie_breaker"},
       {Cause::nobody_left, "nobody_left"},
@@ -500,6 +504,8 @@ std::string_view name_of(Cause cause) {
       {Cause::no_quorum, "no_quorum"},
       {Cause::forming, "forming"},
       {Cause::not_read, "not_read"},
+      {Cause::busy, "busy"},
+      {Cause::unreachable, "unreachable"},
       {Cause::device, "device"},
       {Cause::last_man_standing, "last_man_standing"},
       {Cause::allow_downscale, "allow_downscale"},

@@ -54,7 +54,7 @@ class Foretold:
         def answer():
             said = self.exporters[node].get('/api/v1/may-stop' + query)
             document = json.loads(said.body)
-            if document['cause'] in ('not_read', 'forming'):
+            if document['cause'] in ('not_read', 'forming', 'busy', 'unreachable'):
                 return None
             document['may_stop'] = document.get('may_stop')
             self.assertEqual(document['may_stop'], ANSWERS[said.status], document)

@@ -87,6 +87,41 @@ class NotesTest(case.ClusterCase):
         self.assertNotIn('only one link to node2 is up', self.notes(exporter, '?node=3'))
 
 
+class OldMembershipTest(case.ClusterCase):
+    """Corosync counts a node that is gone for 23 s, but its link is down after at most 8 s."""
+
+    CONF = {'totem': {'token': 10000}}
+
+    def setUp(self):
+        super().setUp()
+        self.exporter = self.start_connected_exporter(1, '--corosync.poll-interval=1s', '--corosync.stale-after=1m')
+        self.wait_for_answer(2, 200, 'votes')
+
+    def wait_for_answer(self, node, status, cause):
+        def is_the_answer():
+            answer = self.exporter.get(f'/api/v1/may-stop?node={node}')
+            self.assertEqual((answer.status, json.loads(answer.body)['cause']), (status, cause))
+            return True
+        wait_until(is_the_answer, FORM_SECONDS, f'the answer about node {node}')
+
+    def test_no_yes_while_another_member_is_not_reachable(self):
+        self.lab.cut(3)
+        self.wait_for_answer(2, 503, 'unreachable')
+        self.wait_for_answer(3, 200, 'votes')
+        page = self.exporter.page()
+        self.assertEqual(page.value('corosync_members'), 3)
+        self.assertIsNone(page.find('corosync_quorate_without_node', node_id='2'))
+        self.lab.heal(3)
+        self.wait_for_answer(2, 200, 'votes')
+
+    def test_no_yes_while_corosync_hangs(self):
+        self.lab.freeze(1)
+        self.wait_for_answer(2, 503, 'busy')
+        self.assertEqual(self.exporter.page().value('corosync_up'), 1)
+        self.lab.thaw(1)
+        self.wait_for_answer(2, 200, 'votes')
+
+
 class ExpectedVotesTest(case.ClusterCase):
     def test_expected_votes_raised_by_hand_count(self):
         watcher = self.start_connected_exporter(2)

@@ -183,6 +183,39 @@ Reachability with_links(bool first, bool second) {
                     {1, {.enabled = true, .connected = second}}}};
 }
 
+TEST(ForetellTest, ANameStandsForAllMembersThatHaveIt) {
+  ConfigurationRead names;
+  names.nodes = {{id(1), {.name = "alpha", .configured = true}},
+                 {id(2), {.name = "twin", .configured = true}},
+                 {id(3), {.name = "twin", .configured = true}}};
+  const Story story = read(three_quorate()).read(names);
+  EXPECT_EQ(asked(story, {"twin"}), asked(story, {"2", "3"}));
+  EXPECT_EQ(asked(story, {"twin", "3"}).outlook, Outlook::lost);
+}
+
+TEST(ForetellTest, AnUnreachableMemberIsNoReasonForAYes) {
+  Story story = read(three_quorate());
+  story.read(ReachabilityRead{{{id(2), with_links(true, true)}, {id(3), {.reachable = false}}}});
+  EXPECT_EQ(asked(story, {"2"}), (Foretold{.outlook = Outlook::unknown,
+                                           .cause = Cause::unreachable,
+                                           .votes_left = 2,
+                                           .votes_required = 2,
+                                           .votes_present = 3}));
+  EXPECT_EQ(asked(story, {"3"}).outlook, Outlook::quorate) << "it may stop itself";
+  EXPECT_EQ(asked(story, {"1", "2"}).outlook, Outlook::lost);
+  story.read(ReachabilityRead{{{id(2), with_links(true, true)}, {id(3), with_links(true, false)}}});
+  EXPECT_EQ(asked(story, {"2"}).outlook, Outlook::quorate);
+}
+
+TEST(ForetellTest, ThereIsNoYesWhileCorosyncIsBusy) {
+  Story story = read(three_quorate());
+  story.then(ReadingInterrupted{.source = Source::votequorum});
+  EXPECT_EQ(asked(story, {"2"}).outlook, Outlook::unknown);
+  EXPECT_EQ(asked(story, {"2"}).cause, Cause::busy);
+  EXPECT_EQ(asked(story, {"2", "3"}).outlook, Outlook::lost);
+  EXPECT_EQ(asked(read(story), {"2"}).outlook, Outlook::quorate);
+}
+
 TEST(ConcernsTest, ANodeThatRemainsAloneNeedsNoLinks) {
   Story story = read(three_quorate());
   story.node_list({.ring = ring(1, 12), .members = ids({1, 2}), .left = ids({3})});
