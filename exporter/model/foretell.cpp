@@ -213,6 +213,11 @@ std::optional<Cause> doubt_about(const Partition& partition, const Remaining& re
   return std::nullopt;
 }
 
+bool was_interrupted(const View& view, Source source) {
+  const auto status = view.state().sources.find(source);
+  return status != view.state().sources.end() && status->second.interrupted;
+}
+
 // Corosync accepts several nodes with the same name.
 std::vector<NodeId> find_members(const View& view, std::string_view name_or_id) {
   std::vector<NodeId> found;
@@ -290,14 +295,15 @@ std::variant<Partition, Cause> partition_of(const View& view) {
   if (votes == nullptr || !view.local_node() || view.member(*view.local_node()) != true) {
     return Cause::not_read;
   }
-  Partition partition{.expected = votes->expected,
-                      .required = votes->required,
-                      .two_node = votes->two_node,
-                      .last_man_standing = votes->last_man_standing,
-                      .auto_tie_breaker = votes->auto_tie_breaker,
-                      .allow_downscale = votes->allow_downscale,
-                      .rules = view.quorum_rules(),
-                      .is_busy = view.state().sources.at(Source::votequorum).interrupted};
+  Partition partition{
+      .expected = votes->expected,
+      .required = votes->required,
+      .two_node = votes->two_node,
+      .last_man_standing = votes->last_man_standing,
+      .auto_tie_breaker = votes->auto_tie_breaker,
+      .allow_downscale = votes->allow_downscale,
+      .rules = view.quorum_rules(),
+      .is_busy = was_interrupted(view, Source::votequorum) || was_interrupted(view, Source::cfg)};
   Partition::Device device{.votes = votes->qdevice.value_or(0),
                            .cast = view.device_cast().value_or(0)};
   for (const NodeId id : view.membership()->members) {

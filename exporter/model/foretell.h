@@ -46,7 +46,7 @@ struct Partition {
   // Signs that the membership may be old. Corosync drops a dead node only after the token and
   // consensus timeouts, which may be a minute.
   std::vector<NodeId> unreachable{};  // members to which no link is up
-  bool is_busy = false;               // corosync did not answer the last reading of the votes
+  bool is_busy = false;               // the last reading of votes or links got no answer
 };
 
 enum class Outlook { quorate, lost, unknown };

@@ -27,8 +27,12 @@ class ThreeNodesTest(Foretold, case.ClusterCase):
         self.assertEqual((answer.status, json.loads(answer.body)['cause']), (503, 'no_quorum'))
 
     def run_program(self, *arguments):
-        return subprocess.run(self.lab.command(1, str(exporter.program()), *arguments),
-                              capture_output=True, text=True, timeout=60)
+        def answer():
+            done = subprocess.run(self.lab.command(1, str(exporter.program()), *arguments),
+                                  capture_output=True, text=True, timeout=60)
+            self.assertNotIn('corosync is busy', done.stdout)
+            return done
+        return wait_until(answer, case.NOTICE_SECONDS, 'corosync answers in time')
 
     def test_the_program_asks_corosync_itself(self):
         for node, said, code in (('', 'this node: may stop: 2 of 3 votes would remain, 2 needed\n', 0),
@@ -52,9 +56,11 @@ class NotesTest(case.ClusterCase):
     LINKS = 2
 
     def notes(self, exporter, query):
-        answer = exporter.get('/api/v1/may-stop' + query)
-        self.assertEqual(answer.status, 200, answer.body)
-        return json.loads(answer.body).get('notes', [])
+        def yes():
+            answer = exporter.get('/api/v1/may-stop' + query)
+            self.assertEqual(answer.status, 200, answer.body)
+            return json.loads(answer.body)
+        return wait_until(yes, case.READ_SECONDS, 'everything about this membership is read').get('notes', [])
 
     def test_the_other_nodes_may_not_be_ready_to_take_over(self):
         exporter = self.start_connected_exporter(1)
@@ -71,9 +77,7 @@ class NotesTest(case.ClusterCase):
         for node in (2, 3):
             for link in range(self.LINKS):
                 wait_until_connected(node, link, 1)
-        changed = wait_until(lambda: exporter.get('/api/v1/may-stop').status == 200
-                             and self.notes(exporter, ''), case.NOTICE_SECONDS,
-                             'the votes of the new membership are read')
+        changed = self.notes(exporter, '')
         self.assertEqual(len(changed), 1, changed)
         self.assertRegex(changed[0], r'^the membership changed \d+ s ago$')
 

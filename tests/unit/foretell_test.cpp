@@ -213,7 +213,10 @@ TEST(ForetellTest, ThereIsNoYesWhileCorosyncIsBusy) {
   EXPECT_EQ(asked(story, {"2"}).outlook, Outlook::unknown);
   EXPECT_EQ(asked(story, {"2"}).cause, Cause::busy);
   EXPECT_EQ(asked(story, {"2", "3"}).outlook, Outlook::lost);
-  EXPECT_EQ(asked(read(story), {"2"}).outlook, Outlook::quorate);
+  story = read(story);
+  EXPECT_EQ(asked(story, {"2"}).outlook, Outlook::quorate);
+  story.then(ReadingInterrupted{.source = Source::cfg});
+  EXPECT_EQ(asked(story, {"2"}).cause, Cause::busy) << "a member may be unreachable";
 }
 
 TEST(ConcernsTest, ANodeThatRemainsAloneNeedsNoLinks) {
