@@ -81,12 +81,11 @@ set_tests_properties(flow_control_is_found packages_for_rpm
 add_test(NAME package
   COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/check-package ${PROJECT_SOURCE_DIR})
 set_tests_properties(package PROPERTIES
-  LABELS release RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
-# This uses the release build, if there is one.
+  LABELS release FIXTURES_SETUP release RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
 add_test(NAME quickstart
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-quickstart ${PROJECT_SOURCE_DIR})
 set_tests_properties(quickstart PROPERTIES
-  LABELS release DEPENDS package SKIP_RETURN_CODE ${skipped} TIMEOUT 300)
+  LABELS release FIXTURES_REQUIRED release SKIP_RETURN_CODE ${skipped} TIMEOUT 300)
 foreach(suite bookworm trixie)
   add_test(NAME package_on_${suite}
     COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/package/test_package.py ${suite})
