@@ -56,6 +56,7 @@ WRITTEN_SECONDS = 1
 # free resources, tries again after 30 s.
 CONNECT_SECONDS = 40
 
+SHORT_STORM_SECONDS = 120
 _AUTOGROUP = pathlib.Path('/proc/self/autogroup')
 
 # A failure report contains this much of the log before and after the failure.
@@ -324,7 +325,10 @@ def come_first():
     """Raises the priority of this process and the exporters, so that other load does not slow them down."""
     with contextlib.suppress(PermissionError):
         os.setpriority(os.PRIO_PROCESS, 0, -20)
-    # If the kernel groups processes by sessions (autogroup), priorities only apply within a session.
+    # If the kernel groups processes by sessions (autogroup), priorities only apply within a session. A long storm
+    # shares its session with compilers, which must not come before the rest of the machine.
+    if OPTIONS.duration > SHORT_STORM_SECONDS:
+        return
     with contextlib.suppress(OSError):
         # The file is empty if the session has no autogroup, like that of init.
         if said := _AUTOGROUP.read_text().split():
