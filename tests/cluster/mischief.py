@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """Causes faults in a cluster and its exporters, with deploy/lab and by other means, and records when."""
 
+import collections
 import contextlib
 import os
 import pathlib
 import resource
+import sys
 import time
 
 import lab
@@ -20,6 +22,10 @@ _NOBODY = '02:00:00:00:00:00'
 _TOOL_SECONDS = 5
 
 _WHOLE_SECONDS = 60
+
+# Without any loss of packets, a ring is stuck if it sends the same messages this often within this time.
+_STUCK_RETRANSMITS = 10
+_STUCK_SECONDS = 20
 
 # The traffic of each sender while another node loses packets. With more traffic, corosync's queue would
 # be full most of the time.
@@ -240,16 +246,35 @@ class Faults:
             self.thaw(node)
         for node in sorted(self.off):
             self.start(node)
-        for node in self.lab.nodes:
-            wait_until(lambda: self._sees_all(node), _WHOLE_SECONDS, f'node {node} sees all others')
+        try:
+            self._restore_conf()
+        except AssertionError:
+            if not any(map(self._is_stuck, self.lab.nodes)):
+                raise
+            print('totem delivers no messages any more, so all nodes restart', file=sys.stderr)
+            for step in self.kill, self.start:
+                for node in self.lab.nodes:
+                    step(node)
+            self._restore_conf()
         # Restore the votes and the expected votes of corosync.conf.
-        self.more_nodes = False
-        wait_until(lambda: self._read_anew(1, self.lab.conf()), _WHOLE_SECONDS,
-                   'all read corosync.conf again')
         for node in self.lab.nodes:
             self.set_votes(node, 1)
         self.expect(1, len(self.lab.nodes))
         self.lab.mend()
+
+    def _restore_conf(self):
+        for node in self.lab.nodes:
+            wait_until(lambda: self._sees_all(node), _WHOLE_SECONDS, f'node {node} sees all others')
+        self.more_nodes = False
+        wait_until(lambda: self._read_anew(1, self.lab.conf()), _WHOLE_SECONDS,
+                   'all read corosync.conf again')
+
+    def _is_stuck(self, node):
+        """Whether the node retransmits the same messages again and again. Corosync 3.1.7 once did so for minutes
+        after packets had been lost, and kept its membership."""
+        recent = collections.Counter(line.text for line in self.lab.log(node)
+                                     if 'Retransmit List' in line.text and line.time > time.time() - _STUCK_SECONDS)
+        return any(count >= _STUCK_RETRANSMITS for count in recent.values())
 
     def _sees_all(self, node):
         return lab.members(self.lab.cmap(node)) == set(self.lab.nodes)
