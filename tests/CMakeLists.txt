@@ -3,7 +3,7 @@
 #   label             the test                                                first run by
 #   unit, static      of one directory; checks the sources or rendered pages  tests/run --fast
 #   cluster, web      needs root: with real corosync; also with a browser     tests/run
-#   release           needs the release build                                 tests/run
+#   release           needs the release build                                 tests/run --ci
 #   static_thorough,
 #   cluster_thorough  takes minutes                                           tests/run --ci
 #   fuzz              is in a separate build                                  tests/run --ci
