@@ -74,17 +74,25 @@ class LinksTest(health.HealthCase):
         link = {'node_id': '3', 'node': 'node3', 'link': '1'}
         wait_until(lambda: self._turns(exporter.page(), link), case.AGREE_SECONDS,
                    'a first reading of the links')
-        wait_until(lambda: self._reading_age(exporter.page()) < 1, RARELY_SECONDS + 1, 'a poll')
-        counted = self._turns(exporter.page(), link)
+        # Sometimes corosync loses its token with the link, and forms a new ring. The exporter then reads at once.
+        for _ in range(3):
+            wait_until(lambda: self._reading_age(exporter.page()) < 1, RARELY_SECONDS + 1, 'a poll')
+            before = exporter.page()
+            counted = self._turns(before, link)
 
-        downs, ups = self._turns_of_corosync()
-        self.lab.cut(3, 1)
-        wait_until(lambda: self._turns_of_corosync()[0] > downs, health.LINK_SECONDS,
-                   'the link goes down')
-        self.lab.heal(3, 1)
-        wait_until(lambda: self._turns_of_corosync()[1] > ups, health.LINK_SECONDS,
-                   'the link comes up')
-        page = exporter.page()
+            downs, ups = self._turns_of_corosync()
+            self.lab.cut(3, 1)
+            wait_until(lambda: self._turns_of_corosync()[0] > downs, health.LINK_SECONDS,
+                       'the link goes down')
+            self.lab.heal(3, 1)
+            wait_until(lambda: self._turns_of_corosync()[1] > ups, health.LINK_SECONDS,
+                       'the link comes up')
+            page = exporter.page()
+            if page.value('corosync_ring_sequence') == before.value('corosync_ring_sequence'):
+                break
+            self.lab.mend()
+            wait_until(lambda: self._turns(exporter.page(), link) == self._turns_of_corosync(),
+                       2 * RARELY_SECONDS, 'the exporter has read both changes')
         self.assertEqual(self._turns(page, link), counted, 'both changes must happen between two polls')
         self.assertEqual(page.value(CONNECTED, **link), 1)
 
