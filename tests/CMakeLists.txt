@@ -99,17 +99,22 @@ set_tests_properties(release image PROPERTIES
   LABELS long RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
 
 # Other builds of the sources. With nice, they use the CPU time that the long tests on clusters leave.
-foreach(script IN ITEMS tidy coverage compilers cross)
+foreach(script IN ITEMS coverage compilers cross)
   add_test(NAME ${script} COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/${script})
 endforeach()
 add_test(NAME versions_build COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/versions --build-only)
-set_tests_properties(tidy coverage compilers cross versions_build PROPERTIES
-  LABELS long RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
+set_tests_properties(coverage compilers cross versions_build PROPERTIES RESOURCE_LOCK compiler)
+# Has no lock and the lowest priority, so it runs while the others download, unpack and boot.
+add_test(NAME tidy COMMAND nice -n 19 ${CMAKE_CURRENT_SOURCE_DIR}/tidy)
+# Compilers are faster if malloc uses huge pages.
+set_tests_properties(coverage compilers cross versions_build tidy PROPERTIES
+  LABELS long ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.hugetlb=1 SKIP_RETURN_CODE ${skipped} TIMEOUT 10800)
 
-# Runs alone, because some of its tests do.
+# Some of its tests measure times. Tests with the lock "stopwatch" run one at a time, and the builds beside them
+# have a lower priority.
 add_test(NAME versions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/versions)
 set_tests_properties(versions PROPERTIES
-  LABELS long DEPENDS versions_build RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
+  LABELS long DEPENDS versions_build RESOURCE_LOCK stopwatch SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
 
 # Tests that the benchmarks work, and that a leak would be noticed. The figures are not judged, but no
 # callback may be lost, and nothing may leak. Both build the preset "bench".
@@ -157,8 +162,6 @@ if(NOT COROSYNC_EXPORTER_SANITIZE MATCHES thread)
   # scrape beside hundreds of slow clients uses all of the CPU.
   set_tests_properties(cluster_truth cluster_torture PROPERTIES RUN_SERIAL TRUE)
 
-  # This test and the next one measure times, so they do not run beside each other. The builds beside them
-  # have a lower priority.
   add_test(NAME cluster_alerts_all
     COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/long_alerts.py)
   set_tests_properties(cluster_alerts_all PROPERTIES
