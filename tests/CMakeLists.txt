@@ -114,7 +114,8 @@ set_tests_properties(coverage compilers cross versions_build tidy PROPERTIES
 # have a lower priority.
 add_test(NAME versions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/versions)
 set_tests_properties(versions PROPERTIES
-  LABELS long DEPENDS versions_build RESOURCE_LOCK stopwatch SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
+  LABELS long ENVIRONMENT COROSYNC_EXPORTER_STORM=--beside-builds
+  DEPENDS versions_build RESOURCE_LOCK stopwatch SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
 
 # Tests that the benchmarks work, and that a leak would be noticed. The figures are not judged, but no
 # callback may be lost, and nothing may leak. Both build the preset "bench".
@@ -173,7 +174,7 @@ if(NOT COROSYNC_EXPORTER_SANITIZE MATCHES thread)
 
   # The same test for half an hour instead of two minutes.
   add_test(NAME cluster_truth_long
-    COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/test_truth.py --duration 900)
+    COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/test_truth.py --duration 900 --beside-builds)
   set_tests_properties(cluster_truth_long PROPERTIES
     LABELS long
     ENVIRONMENT COROSYNC_EXPORTER=$<TARGET_FILE:corosync-exporter>

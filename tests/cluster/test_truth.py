@@ -56,7 +56,6 @@ WRITTEN_SECONDS = 1
 # free resources, tries again after 30 s.
 CONNECT_SECONDS = 40
 
-SHORT_STORM_SECONDS = 120
 _AUTOGROUP = pathlib.Path('/proc/self/autogroup')
 
 # A failure report contains this much of the log before and after the failure.
@@ -313,6 +312,8 @@ def options():
                         help='$COROSYNC_EXPORTER_STORM may contain this and the other options')
     parser.add_argument('--duration', type=float, default=60, metavar='SECONDS')
     parser.add_argument('--nodes', type=int, choices=(3, 5), help='both, one after the other')
+    parser.add_argument('--beside-builds', action='store_true',
+                        help='do not raise the priority of the session, because compilers run in it')
     chosen, rest = parser.parse_known_args(
         os.environ.get('COROSYNC_EXPORTER_STORM', '').split() + sys.argv[1:])
     if chosen.nodes:
@@ -325,9 +326,8 @@ def come_first():
     """Raises the priority of this process and the exporters, so that other load does not slow them down."""
     with contextlib.suppress(PermissionError):
         os.setpriority(os.PRIO_PROCESS, 0, -20)
-    # If the kernel groups processes by sessions (autogroup), priorities only apply within a session. A long storm
-    # shares its session with compilers, which must not come before the rest of the machine.
-    if OPTIONS.duration > SHORT_STORM_SECONDS:
+    # If the kernel groups processes by sessions (autogroup), priorities only apply within a session.
+    if OPTIONS.beside_builds:
         return
     with contextlib.suppress(OSError):
         # The file is empty if the session has no autogroup, like that of init.
