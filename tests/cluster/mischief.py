@@ -251,7 +251,8 @@ class Faults:
         except AssertionError:
             if not any(map(self._is_stuck, self.lab.nodes)):
                 raise
-            print('totem delivers no messages any more, so all nodes restart', file=sys.stderr)
+            # tests/run repeats such a line at its end, even if the test passes.
+            print('\nnote: totem delivered no messages any more, so all nodes were restarted', file=sys.stderr)
             for step in self.kill, self.start:
                 for node in self.lab.nodes:
                     step(node)

@@ -93,6 +93,8 @@ class LinksTest(health.HealthCase):
             self.lab.mend()
             wait_until(lambda: self._turns(exporter.page(), link) == self._turns_of_corosync(),
                        2 * RARELY_SECONDS, 'the exporter has read both changes')
+        else:
+            self.fail('corosync formed a new ring each time that the link was cut')
         self.assertEqual(self._turns(page, link), counted, 'both changes must happen between two polls')
         self.assertEqual(page.value(CONNECTED, **link), 1)
 
