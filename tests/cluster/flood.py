@@ -16,9 +16,10 @@ class Flood:
     """Holds `count` connections to an exporter during a with block. They belong to a separate process.
 
     It sends `says` on each connection, and then `drips` about every 10 ms, or nothing. If a connection is
-    refused or closed, it opens a new one. With `tls`, each connection starts with a handshake. Without
-    `reads`, it closes a connection that gets an answer; otherwise, it reads that many bytes of the answer
-    every 10 ms.
+    refused or closed, it opens a new one. With `tls`, each connection starts with a handshake. It does not
+    wait for one handshake before it begins the next, because the exporter lets connections of a crowd wait.
+    Without `reads`, it closes a connection that gets an answer; otherwise, it reads that many bytes of the
+    answer every 10 ms.
     """
 
     def __init__(self, exporter, count, says, sources=(None,), tls=None, reads=0, drips=b''):
@@ -29,6 +30,7 @@ class Flood:
         self._tls = tls
         self._reads = reads
         self._drips = drips
+        self._shaking_hands = set()
         self._tried = multiprocessing.Value('Q')
         self._process = multiprocessing.get_context('fork').Process(target=self._run, daemon=True)
 
@@ -46,6 +48,13 @@ class Flood:
         resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
         held = {}
         poll = select.poll()
+
+        def attend(events):
+            for descriptor, _ in events:
+                if self._is_over(held[descriptor]):
+                    poll.unregister(descriptor)
+                    held.pop(descriptor).close()
+
         parent = multiprocessing.parent_process()
         while parent.is_alive():  # if the test is killed, its flood ends, too
             for source in itertools.islice(self._sources, self._count - len(held)):
@@ -54,22 +63,22 @@ class Flood:
                     held[connection.fileno()] = connection
                     poll.register(connection, select.POLLIN)
                 self._tried.value += 1
+                if self._shaking_hands:  # at once, or the exporter closes them before they can send anything
+                    attend(event for event in poll.poll(0) if held[event[0]] in self._shaking_hands)
             if self._reads:
                 time.sleep(0.01)
             if self._drips:
-                for connection in held.values():
+                for connection in set(held.values()) - self._shaking_hands:
                     with contextlib.suppress(OSError):  # poll reports a closed connection
                         connection.send(self._drips)
-            for descriptor, _ in poll.poll(10):
-                if self._is_over(held[descriptor]):
-                    poll.unregister(descriptor)
-                    held.pop(descriptor).close()
+            attend(poll.poll(10))
 
     def _is_over(self, connection):
-        if not self._reads:
-            return True
         try:
-            return not connection.recv(self._reads)
+            if connection in self._shaking_hands:
+                self._shake_hands(connection)
+                return False
+            return not self._reads or not connection.recv(self._reads)
         except (BlockingIOError, ssl.SSLWantReadError):
             return False
         except OSError:
@@ -77,12 +86,24 @@ class Flood:
 
     def _open(self, source):
         connection = self._exporter.connect(source)
+        connection.setblocking(False)
         if self._tls:
-            connection = self._tls.wrap_socket(connection, server_hostname='127.0.0.1')
-        connection.send(self._says)
-        if self._reads:
-            connection.setblocking(False)
+            connection = self._tls.wrap_socket(connection, server_hostname='127.0.0.1',
+                                               do_handshake_on_connect=False)
+            self._shake_hands(connection)
+        else:
+            connection.send(self._says)
         return connection
+
+    def _shake_hands(self, connection):
+        """Continues the handshake as far as it can without waiting. After it, sends `says`."""
+        self._shaking_hands.discard(connection)
+        try:
+            connection.do_handshake()
+        except ssl.SSLWantReadError:
+            self._shaking_hands.add(connection)
+        else:
+            connection.send(self._says)
 
 
 def client_hello():
