@@ -108,7 +108,7 @@ set_tests_properties(coverage compilers cross versions_build PROPERTIES RESOURCE
 add_test(NAME tidy COMMAND nice -n 19 ${CMAKE_CURRENT_SOURCE_DIR}/tidy)
 # Compilers are faster if malloc uses huge pages.
 set_tests_properties(coverage compilers cross versions_build tidy PROPERTIES
-  LABELS long ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.hugetlb=1 SKIP_RETURN_CODE ${skipped} TIMEOUT 10800)
+  LABELS long ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.hugetlb=1 SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
 
 # Some of its tests measure times. Tests with the lock "stopwatch" run one at a time, and the builds beside them
 # have a lower priority.
