@@ -62,7 +62,9 @@ target_include_directories(watch SYSTEM PUBLIC
 
 # Not a dependency of watch: the unit tests put a fake in its place.
 add_library(corosync_libraries INTERFACE)
-target_sources(corosync_libraries INTERFACE ${CMAKE_CURRENT_SOURCE_DIR}/watch/flow_control.cpp)
+target_sources(corosync_libraries INTERFACE
+  ${CMAKE_CURRENT_SOURCE_DIR}/watch/descriptor_zero.cpp
+  ${CMAKE_CURRENT_SOURCE_DIR}/watch/flow_control.cpp)
 target_link_libraries(corosync_libraries INTERFACE
   PkgConfig::QUORUM PkgConfig::VOTEQUORUM PkgConfig::CMAP PkgConfig::CFG PkgConfig::COROSYNC_COMMON
   PkgConfig::QB ${CMAKE_DL_LIBS})

@@ -272,16 +272,13 @@ class Judge:
         """The possible times at which the exporter noticed the end of the connection, as Spans.
 
         The exporter itself ends a connection only if it cannot complete it, never because corosync is
-        silent.
+        silent, or because descriptors or shared memory run out later.
         """
         died, gone = self._death(connection), connection.gone
-        if gone is not None:
-            if died and died.begin <= gone:
-                yield Span(died.begin, gone)
-            elif self._is_starved(gone):
-                yield Span(gone - LATE_SECONDS, gone)
-        elif died:
+        if died and gone is None:
             yield died
+        elif died and died.begin <= gone:
+            yield Span(died.begin, gone)
 
     def _over_by(self, connection):
         """The latest time at which the connection ended."""

@@ -376,7 +376,7 @@ class JudgeTest(unittest.TestCase):
                        key=lambda line: line[0])
         self.assertTrue(is_noticed(story=story))
         starved = [[moment(5), moment(7)]]
-        self.assertFalse(is_noticed(story=story, starved=starved))
+        self.assertTrue(is_noticed(story=story, starved=starved), 'an open connection needs no new descriptor')
 
     def test_an_exporter_that_connected_while_starved_may_be_down(self):
         silent = page(9, ALL, 1, 0, 1, 1, 1, 0, up=False)

@@ -2,6 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Corosync does not run, or ends and restarts: which values become unknown, and which are kept."""
 
+import functools
+import os
+import resource
+
 import case
 import lab
 from waiting import every, wait_until
@@ -119,6 +123,19 @@ class OutageTest(case.ClusterCase):
                    'the exporter tries to connect')
 
         self.assert_stops_at_once(exporter)
+
+    def test_a_try_to_connect_without_free_descriptors_leaves_descriptor_0_open(self):
+        """libqb would close it, and the next time the connection that got its number (descriptor_zero.cpp)."""
+        exporter = self.start_connected_exporter(1)
+        limit = functools.partial(resource.prlimit, exporter.pid, resource.RLIMIT_NOFILE)
+        usual = limit()
+        limit((3, usual[1]))
+
+        self.lab.kill(1)
+
+        wait_until(lambda: 'cannot connect' in exporter.log(), RECONNECT_SECONDS, 'it has tried to connect')
+        limit(usual)
+        self.assertEqual(os.readlink(f'/proc/{exporter.pid}/fd/0'), os.devnull)
 
     def test_with_corosync_the_exporter_stops_at_once(self):
         self.assert_stops_at_once(self.start_connected_exporter(1))

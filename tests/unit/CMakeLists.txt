@@ -129,8 +129,8 @@ add_unit_tests(watch_tests MEASURES_TIME
   LIBRARIES watch fake_corosync print_model)
 
 # With the real libraries, which watch_tests replaces.
-add_unit_tests(flow_control_tests MEASURES_TIME
-  SOURCES flow_control_test.cpp
+add_unit_tests(libqb_tests MEASURES_TIME
+  SOURCES descriptor_zero_test.cpp flow_control_test.cpp
   LIBRARIES project_options corosync_libraries)
 
 add_unit_tests(exposition_tests
