@@ -152,7 +152,7 @@ class LinksTest(health.HealthCase):
     def test_a_path_that_drops_large_packets_lowers_the_mtu_of_the_sender(self):
         # By default, knet searches the MTU only every 30 s; with encryption, a search takes minutes.
         plain = {'crypto_cipher': 'none', 'crypto_hash': 'none'}
-        if lab.refuses('require enabled encryption', **plain):
+        if lab.refuses('Invalid cipher type', **plain):
             self.skipTest('this corosync requires encryption')
         self.lab.restart(lab.corosync_conf(len(self.lab.nodes), len(self.lab.links),
                                            totem={'knet_pmtud_interval': 1, **plain}))

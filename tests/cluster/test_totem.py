@@ -230,8 +230,8 @@ class TotemTest(health.HealthCase):
 
     def _assert_shows_crypto(self, expected, words):
         exporter = self.start_polling_exporter(1)
-        page = self.assert_health_agrees(exporter)
-        self.assertEqual(page.labels('corosync_config_crypto_info'), expected)
+        # Not assert_health_agrees: corosync's tools do not show its defaults.
+        self.wait_for(exporter, 'corosync_config_crypto_info', 1, health.AGREE_SECONDS, **expected)
         self.assertIn(words, exporter.get('/').body)
 
     def _encrypts(self, node):
