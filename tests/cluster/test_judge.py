@@ -378,6 +378,12 @@ class JudgeTest(unittest.TestCase):
         starved = [[moment(5), moment(7)]]
         self.assertTrue(is_noticed(story=story, starved=starved), 'an open connection needs no new descriptor')
 
+    def test_a_starved_exporter_may_give_up_a_connection_that_it_cannot_complete(self):
+        story = [*(line for line in STORY if line[0] < 5), (5.9, 'QUORUM', 'lib_exit_fn: conn=0xa')]
+        pages = [page(seconds, ALONE, 0, 0, 0, 0, 0, 0, up=False) for seconds in (1.5, 9)]
+        self.assertTrue(is_noticed(story=story, pages=pages))
+        self.assertFalse(is_noticed(story=story, pages=pages, starved=[[moment(1.5), moment(7)]]))
+
     def test_an_exporter_that_connected_while_starved_may_be_down(self):
         silent = page(9, ALL, 1, 0, 1, 1, 1, 0, up=False)
         pages = [*PAGES[:3], silent, *PAGES[3:]]

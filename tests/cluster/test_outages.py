@@ -125,7 +125,7 @@ class OutageTest(case.ClusterCase):
         self.assert_stops_at_once(exporter)
 
     def test_a_try_to_connect_without_free_descriptors_leaves_descriptor_0_open(self):
-        """libqb would close it, and the next time the connection that got its number (descriptor_zero.cpp)."""
+        """libqb would close it. Its next failure would end the connection that then has the number 0."""
         exporter = self.start_connected_exporter(1)
         limit = functools.partial(resource.prlimit, exporter.pid, resource.RLIMIT_NOFILE)
         usual = limit()

@@ -130,7 +130,7 @@ add_unit_tests(watch_tests MEASURES_TIME
 
 # With the real libraries, which watch_tests replaces.
 add_unit_tests(libqb_tests MEASURES_TIME
-  SOURCES descriptor_zero_test.cpp flow_control_test.cpp
+  SOURCES libqb_test.cpp
   LIBRARIES project_options corosync_libraries)
 
 add_unit_tests(exposition_tests

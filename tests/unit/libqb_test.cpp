@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// Tests the program's qb_ipcc_sendv_recv with libqb's own server, which runs in a process of its
-// own and answers nothing.
-#include "watch/flow_control.h"
-
+// Tests the functions of libqb that the program defines itself (flow_control.cpp,
+// descriptor_zero.cpp). libqb's own server runs in a process of its own and answers nothing.
+#include <fcntl.h>
 #include <gtest/gtest.h>
 #include <qb/qbipcc.h>
 #include <qb/qbipcs.h>
 #include <qb/qbloop.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/uio.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -21,6 +21,8 @@
 #include <memory>
 #include <string>
 #include <thread>
+
+#include "watch/flow_control.h"
 
 namespace corosync_exporter::watch {
 namespace {
@@ -59,13 +61,13 @@ std::int32_t change(qb_loop_priority priority, std::int32_t descriptor, std::int
 }
 std::int32_t remove(std::int32_t descriptor) { return qb_loop_poll_del(loop, descriptor); }
 
-[[noreturn]] void serve(const std::string& name) {
+[[noreturn]] void serve(const std::string& name, qb_ipc_type type) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   loop = qb_loop_create();
   qb_ipcs_service_handlers handlers{};
   handlers.connection_accept = admit;
   handlers.msg_process = take;
-  service = qb_ipcs_create(name.c_str(), 0, QB_IPC_SHM, &handlers);
+  service = qb_ipcs_create(name.c_str(), 0, type, &handlers);
   qb_ipcs_poll_handlers polling{
       .job_add = add_job, .dispatch_add = add, .dispatch_mod = change, .dispatch_del = remove};
   qb_ipcs_poll_handlers_set(service, &polling);
@@ -77,11 +79,11 @@ std::int32_t remove(std::int32_t descriptor) { return qb_loop_poll_del(loop, des
 
 // ---- The client --------------------------------------------------------------------------------
 
-class FlowControlTest : public testing::Test {
+class LibqbTest : public testing::Test {
  protected:
-  FlowControlTest() {
+  explicit LibqbTest(qb_ipc_type type = QB_IPC_SHM) {
     if (server_ == 0) {
-      serve(name_);
+      serve(name_, type);
     }
     if (server_ < 0) {
       return;
@@ -91,7 +93,7 @@ class FlowControlTest : public testing::Test {
       client_.reset(qb_ipcc_connect(name_.c_str(), largest));
     }
   }
-  ~FlowControlTest() override {
+  ~LibqbTest() override {
     client_.reset();
     if (server_ > 0) {
       kill(server_, SIGKILL);
@@ -120,6 +122,8 @@ class FlowControlTest : public testing::Test {
                                                                                qb_ipcc_disconnect};
 };
 
+using FlowControlTest = LibqbTest;
+
 TEST_F(FlowControlTest, ARequestInsideOfInitializeHasALimit) {
   ASSERT_TRUE(client_);
   {
@@ -139,6 +143,38 @@ TEST_F(FlowControlTest, NothingIsSentWhileTheServerReadsNothing) {
   }
   EXPECT_EQ(answer, -EAGAIN);
 }
+
+class DescriptorZeroTest : public testing::WithParamInterface<qb_ipc_type>, public LibqbTest {
+ protected:
+  DescriptorZeroTest() : LibqbTest{GetParam()} {}
+
+  // Whether it can connect if the process may open only descriptors below `limit`.
+  bool connects_below(int limit) {
+    rlimit usual{};
+    getrlimit(RLIMIT_NOFILE, &usual);
+    const rlimit few{.rlim_cur = static_cast<rlim_t>(limit), .rlim_max = usual.rlim_max};
+    const char* const name = name_.c_str();
+    // UBSan needs descriptors to check an object, so no object is used under the limit.
+    setrlimit(RLIMIT_NOFILE, &few);
+    qb_ipcc_connection_t* const connection = qb_ipcc_connect(name, largest);
+    setrlimit(RLIMIT_NOFILE, &usual);
+    client_.reset(connection);
+    return connection != nullptr;
+  }
+};
+
+TEST_P(DescriptorZeroTest, StaysOpenWhicheverSocketCannotBeCreated) {
+  ASSERT_TRUE(client_);
+  client_.reset();
+  ASSERT_FALSE(connects_below(1));
+
+  for (int limit = 1; !connects_below(limit); ++limit) {
+    ASSERT_GE(fcntl(0, F_GETFD), 0) << "limit " << limit;
+    ASSERT_LT(limit, 100) << "the failed tries leak descriptors";
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(BothTypes, DescriptorZeroTest, testing::Values(QB_IPC_SHM, QB_IPC_SOCKET));
 
 }  // namespace
 }  // namespace corosync_exporter::watch
