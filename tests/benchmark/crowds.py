@@ -38,7 +38,8 @@ def measure(quick):
         'The exporter serves a page of 256 nodes with two links, 1.5 MB. Each column gives the number of client '
         'addresses and the connections of each. The clients replace each connection that the exporter closes. '
         f'Meanwhile, another address scrapes for {seconds} s, on a new connection each time: median and longest '
-        'time, in seconds.',
+        'time, in seconds. With HTTPS, the crowd makes only a few hundred handshakes a second; a faster crowd can '
+        'delay a scrape as long as with HTTP.',
         bench.table(['', *(f'{count} × {each} connections' for count, each in CROWDS)],
                     lines)])
 

@@ -63,7 +63,7 @@ class Flood:
                     held[connection.fileno()] = connection
                     poll.register(connection, select.POLLIN)
                 self._tried.value += 1
-                if self._shaking_hands:  # at once, or the exporter closes them before they can send anything
+                if self._shaking_hands:  # continue them now, or the exporter closes these connections
                     attend(event for event in poll.poll(0) if held[event[0]] in self._shaking_hands)
             if self._reads:
                 time.sleep(0.01)
