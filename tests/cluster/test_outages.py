@@ -131,7 +131,7 @@ class OutageTest(case.ClusterCase):
         usual = limit()
         limit((3, usual[1]))
 
-        self.lab.kill(1)
+        self.lab.stop(1)  # after a kill, its files in /dev/shm would stay, and fail the next tests
 
         wait_until(lambda: 'cannot connect' in exporter.log(), RECONNECT_SECONDS, 'it has tried to connect')
         limit(usual)
