@@ -42,6 +42,7 @@ extern "C" qb_ipcc_connection_t* qb_ipcc_connect(const char* name, size_t max_ms
   qb_ipcc_connection_t* const connection = own(name, max_msg_size);
   if (connection == nullptr) {
     const int error = errno;
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-vararg): open(2) is variadic
     if (const int lowest = open("/dev/null", O_RDONLY | O_CLOEXEC); lowest > 0) {
       close(lowest);
     }
