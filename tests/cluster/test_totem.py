@@ -76,14 +76,14 @@ class TotemTest(health.HealthCase):
 
     def test_encryption_is_shown_even_if_it_is_a_default(self):
         encrypted = {'model': 'nss', 'cipher': 'aes256', 'hash': 'sha256'}
-        self._assert_shows_crypto(encrypted, 'aes256')
+        self.assert_health_agrees(self._exporter_that_shows(encrypted, 'aes256'))
 
         # Now corosync's default applies: 3.1 does not encrypt, later versions do.
         self.lab.restart(re.sub(r'^ *crypto_.*\n', '', self.lab.conf(), flags=re.MULTILINE))
         if self._encrypts(1):
-            self._assert_shows_crypto(encrypted, 'aes256')
+            self._exporter_that_shows(encrypted, 'aes256')  # corosync's tools do not show this default
         else:
-            self._assert_shows_crypto(dict.fromkeys(encrypted, 'none'), 'not encrypted')
+            self.assert_health_agrees(self._exporter_that_shows(dict.fromkeys(encrypted, 'none'), 'not encrypted'))
 
     def test_equal_configurations_have_the_same_checksum(self):
         exporters = [self.start_polling_exporter(node) for node in self.lab.nodes]
@@ -228,11 +228,13 @@ class TotemTest(health.HealthCase):
             return True
         wait_until(make_only_their_calls, 120, 'only the collectors that are on make calls', pause=0.5)
 
-    def _assert_shows_crypto(self, expected, words):
+    def _exporter_that_shows(self, crypto, words):
+        """Starts an exporter, and asserts that its pages show this encryption."""
         exporter = self.start_polling_exporter(1)
-        # Not assert_health_agrees: corosync's tools do not show its defaults.
-        self.wait_for(exporter, 'corosync_config_crypto_info', 1, health.AGREE_SECONDS, **expected)
+        page = self.wait_for(exporter, 'corosync_config_crypto_info', 1, health.AGREE_SECONDS, **crypto)
+        self.assertEqual(page.labels('corosync_config_crypto_info'), crypto)
         self.assertIn(words, exporter.get('/').body)
+        return exporter
 
     def _encrypts(self, node):
         """Whether the node encrypts its packets, from the counter of encrypted packets."""
