@@ -29,6 +29,7 @@ add_library(model STATIC
   model/cluster_state.cpp
   model/facts.cpp
   model/foretell.cpp
+  model/running_configuration.cpp
   model/timeline.cpp
   model/view.cpp)
 target_link_libraries(model PUBLIC base)

@@ -161,6 +161,7 @@ class Transition {
     state_.present->wait_for_all_status = event.wait_for_all_status;
     state_.present->rules = std::move(event.rules);
     state_.present->device = std::move(event.device);
+    state_.present->running = std::move(event.running);
     auto nodes = state_.nodes.map();
     for (auto& [id, node] : nodes) {
       node.configured = false;

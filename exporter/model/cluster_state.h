@@ -20,6 +20,7 @@
 
 #include "base/time.h"
 #include "model/facts.h"
+#include "model/running_configuration.h"
 #include "model/shared.h"
 
 namespace corosync_exporter::model {
@@ -48,6 +49,7 @@ struct Present {
   bool wait_for_all_status = false;
   QuorumRules rules{};
   std::optional<DeviceConfiguration> device{};
+  Shared<RunningConfiguration> running{};
   SharedMap<NodeId, Reachability> reachability{};
   SharedMap<LinkId, LinkStatistics> link_statistics{};
   Shared<Totem> totem{};

@@ -11,6 +11,8 @@
 
 #include "base/time.h"
 #include "model/facts.h"
+#include "model/running_configuration.h"
+#include "model/shared.h"
 
 namespace corosync_exporter::model {
 
@@ -63,6 +65,7 @@ struct ConfigurationRead {  // cmap's icmap
   std::optional<DeviceConfiguration> device{};  // empty if none is configured
   // All configured nodes, and the other nodes that the request named.
   std::map<NodeId, NodeConfiguration> nodes{};
+  Shared<RunningConfiguration> running{};
 };
 struct LocalNodeRead {  // corosync_cfg_local_get
   NodeId id{};

@@ -45,6 +45,17 @@ const DeviceConfiguration* View::configured_device() const {
   return known_.configuration && state_.present->device ? &*state_.present->device : nullptr;
 }
 
+const RunningConfiguration* View::running_configuration() const {
+  return known_.configuration && state_.present->running ? &*state_.present->running : nullptr;
+}
+
+std::optional<Refusal> View::refusal_at_start() const {
+  const RunningConfiguration* const running = running_configuration();
+  return has_provider() && running != nullptr && running->quorum
+             ? model::refusal_at_start(*running->quorum)
+             : std::nullopt;
+}
+
 const Votes* View::votes() const {
   return known_.votes && state_.present->votes ? &*state_.present->votes : nullptr;
 }

@@ -39,6 +39,9 @@ class View {
   [[nodiscard]] std::optional<QuorumRules> quorum_rules() const;
   // Also null if none is configured.
   [[nodiscard]] const DeviceConfiguration* configured_device() const;
+  [[nodiscard]] const RunningConfiguration* running_configuration() const;
+  // Why corosync will refuse the running configuration at its next start. Also empty if it won't.
+  [[nodiscard]] std::optional<Refusal> refusal_at_start() const;
   [[nodiscard]] const Votes* votes() const;
   // The votes that the quorum device casts on this node; they are part of the present votes.
   [[nodiscard]] std::optional<std::uint32_t> device_cast() const;

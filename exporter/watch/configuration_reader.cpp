@@ -191,6 +191,63 @@ std::optional<std::uint32_t> votes(std::optional<std::uint64_t> number) {
   return number ? std::optional{static_cast<std::uint32_t>(*number)} : std::nullopt;
 }
 
+// The keys and defaults of votequorum_readconfig in votequorum.c.
+QuorumOptions read_quorum_options(CmapReader& cmap) {
+  const auto is_on = [&](const char* key) { return cmap.number(key).value_or(0) != 0; };
+  QuorumOptions options{.lists_this_node = cmap.number("nodelist.local_node_pos").has_value(),
+                        .two_node = is_on("quorum.two_node"),
+                        .last_man_standing = is_on("quorum.last_man_standing"),
+                        .auto_tie_breaker = is_on("quorum.auto_tie_breaker"),
+                        .allow_downscale = is_on("quorum.allow_downscale"),
+                        .has_device = !cmap.text("quorum.device.model").value_or("").empty(),
+                        .device_votes = votes(cmap.number("quorum.device.votes"))};
+  for (const std::string& prefix : node_prefixes(cmap)) {
+    options.node_votes.push_back(votes(cmap.number(prefix + "quorum_votes")).value_or(1));
+  }
+  if (const auto expected = votes(cmap.number("quorum.expected_votes")); expected != 0U) {
+    options.expected_votes = expected;
+  }
+  if (const auto waits = cmap.number("quorum.wait_for_all")) {
+    options.wait_for_all = *waits != 0;
+  }
+  if (const auto node = cmap.text("quorum.auto_tie_breaker_node")) {
+    options.has_invalid_tie_breaker_node =
+        parse_tie_breaker(*node) == TieBreaker{.kind = TieBreaker::Kind::list, .list = {}};
+  }
+  return options;
+}
+
+// All nodes have the same links (totem_config_validate). Corosync 2 may define its two rings by
+// their networks alone.
+std::optional<std::uint32_t> read_link_count(CmapReader& cmap) {
+  constexpr int most_rings = 2;
+  std::uint32_t links = 0;
+  for (int link = 0; link < CFG_MAX_LINKS; ++link) {
+    const std::string number = std::to_string(link);
+    if (cmap.text("nodelist.node.0.ring" + number + "_addr") ||
+        (link < most_rings && cmap.text("totem.interface." + number + ".bindnetaddr"))) {
+      ++links;
+    }
+  }
+  return links > 0 ? std::optional{links} : std::nullopt;
+}
+
+Shared<RunningConfiguration> read_running_configuration(CmapReader& cmap) {
+  using std::chrono::milliseconds;
+  RunningConfiguration running{
+      .token_timeout = cmap.duration<milliseconds>("runtime.config.totem.token"),
+      .consensus_timeout = cmap.duration<milliseconds>("runtime.config.totem.consensus"),
+      .last_reload_succeeded = read_last_reload(cmap)};
+  if (const auto status = cmap.text_of_any("config.reload_status");
+      !status || status == std::to_string(CS_OK)) {
+    running.quorum = read_quorum_options(cmap);
+    running.links = read_link_count(cmap);
+    running.configured_token = cmap.duration<milliseconds>("totem.token");
+    running.crypto = read_crypto(cmap);
+  }
+  return running;
+}
+
 }  // namespace
 
 ConfigurationReader::ConfigurationReader(Calls& calls) : cmap_{calls, CMAP_MAP_ICMAP} {
@@ -209,6 +266,7 @@ const Part& ConfigurationReader::current(std::optional<Part>& part, Part (*read)
       device_.reset();
       link_transports_.reset();
       settings_.reset();
+      running_.reset();
     }
   };
   for (forget_changed(); !part; forget_changed()) {
@@ -218,6 +276,7 @@ const Part& ConfigurationReader::current(std::optional<Part>& part, Part (*read)
 }
 
 ConfigurationRead ConfigurationReader::cluster(const std::vector<NodeId>& nodes) {
+  const auto running = current(running_, read_running_configuration);
   const auto device = current(device_, read_device);
   const auto& nodelist = current(nodelist_, read_nodelist);
   if (!info_) {
@@ -234,6 +293,7 @@ ConfigurationRead ConfigurationReader::cluster(const std::vector<NodeId>& nodes)
                 .least_expected = votes(cmap_.number("runtime.votequorum.ev_barrier"))},
       .device = device,
       .nodes = nodelist};
+  reading.running = running;
   for (const NodeId id : nodes) {
     if (!reading.nodes.contains(id)) {
       reading.nodes[id] = read_unlisted_node(cmap_, id);

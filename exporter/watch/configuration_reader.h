@@ -46,6 +46,7 @@ class ConfigurationReader {
   std::optional<std::optional<model::DeviceConfiguration>> device_;  // inner: none configured
   std::optional<std::vector<std::string>> link_transports_;
   std::optional<model::Settings> settings_;
+  std::optional<model::Shared<model::RunningConfiguration>> running_;
 };
 
 }  // namespace corosync_exporter::watch

@@ -259,6 +259,57 @@ TEST_F(ConfigurationReaderTest, AConfigurationThatChangesWhileItIsReadIsReadAgai
   EXPECT_EQ(after, ConfigurationReader{calls_}.settings().checksum);
 }
 
+TEST_F(ConfigurationReaderTest, ReadsAllFieldsOfTheRunningConfiguration) {
+  fake_corosync::change([](Cluster& cluster) {
+    for (const std::string option :
+         {"two_node", "last_man_standing", "auto_tie_breaker", "allow_downscale"}) {
+      cluster.cmap["quorum." + option] = std::uint8_t{1};
+    }
+    cluster.cmap["quorum.wait_for_all"] = std::uint8_t{0};
+    cluster.cmap["quorum.auto_tie_breaker_node"] = "alpha";
+    cluster.cmap["quorum.expected_votes"] = std::uint32_t{20};
+    cluster.cmap["quorum.device.model"] = "net";
+    cluster.cmap["quorum.device.votes"] = std::uint32_t{4};
+    cluster.cmap["nodelist.node.0.ring1_addr"] = "10.1.0.1";
+    cluster.cmap["nodelist.node.0.ring7_addr"] = "10.7.0.1";
+    cluster.cmap["totem.token"] = std::uint32_t{1000};
+    cluster.cmap["totem.secauth"] = "on";
+    cluster.cmap["runtime.config.totem.token"] = std::uint32_t{1650};
+    cluster.cmap["runtime.config.totem.consensus"] = std::uint32_t{1980};
+    cluster.cmap["config.reload_status"] = std::int32_t{CS_OK};
+  });
+  const RunningConfiguration expected{
+      .quorum = QuorumOptions{.node_votes = {5, 6, 7},
+                              .lists_this_node = true,
+                              .expected_votes = 20,
+                              .two_node = true,
+                              .wait_for_all = false,
+                              .last_man_standing = true,
+                              .auto_tie_breaker = true,
+                              .has_invalid_tie_breaker_node = true,
+                              .allow_downscale = true,
+                              .has_device = true,
+                              .device_votes = 4},
+      .links = 3,
+      .configured_token = 1000ms,
+      .crypto = Crypto{.model = "nss", .cipher = "aes256", .hash = "sha256"},
+      .token_timeout = 1650ms,
+      .consensus_timeout = 1980ms,
+      .last_reload_succeeded = true};
+  EXPECT_EQ(*reader_.cluster({}).running, expected);
+}
+
+TEST_F(ConfigurationReaderTest, AfterARejectedReloadOnlyTheValuesInForceAreKnown) {
+  EXPECT_NE(reader_.cluster({}).running->quorum, std::nullopt);
+  fake_corosync::change([](Cluster& cluster) {
+    cluster.cmap["runtime.config.totem.token"] = std::uint32_t{1650};
+    cluster.cmap["totem.secauth"] = "off";
+    cluster.cmap["config.reload_status"] = std::int32_t{CS_ERR_INVALID_PARAM};
+  });
+  const RunningConfiguration expected{.token_timeout = 1650ms, .last_reload_succeeded = false};
+  EXPECT_EQ(*reader_.cluster({}).running, expected);
+}
+
 TEST_F(ConfigurationReaderTest, ALinksTransportIsUdpUnlessConfigured) {
   EXPECT_EQ(reader_.link_transports(), std::vector<std::string>(8, "udp"));
   fake_corosync::change(

@@ -66,7 +66,8 @@ struct PrintEvent {
   std::string operator()(const ConfigurationRead& event) const {
     return "ConfigurationRead{" + text(event.info) + " wait_for_all_status " +
            text(event.wait_for_all_status) + " device " + text(event.device) + " rules " +
-           text(event.rules) + " nodes " + text(event.nodes) + "}";
+           text(event.rules) + " nodes " + text(event.nodes) + " running " + text(event.running) +
+           "}";
   }
   std::string operator()(const LocalNodeRead& event) const {
     return "LocalNodeRead{" + text(event.id) + "}";
@@ -148,6 +149,25 @@ void PrintTo(const NodeConfiguration& configuration, std::ostream* out) {
        << " votes " << configuration.votes << "}";
 }
 
+void PrintTo(const QuorumOptions& options, std::ostream* out) {
+  *out << "{node_votes " << text(options.node_votes) << " lists_this_node "
+       << options.lists_this_node << " expected_votes " << text(options.expected_votes)
+       << " two_node " << options.two_node << " wait_for_all " << text(options.wait_for_all)
+       << " last_man_standing " << options.last_man_standing << " auto_tie_breaker "
+       << options.auto_tie_breaker << " has_invalid_tie_breaker_node "
+       << options.has_invalid_tie_breaker_node << " allow_downscale " << options.allow_downscale
+       << " has_device " << options.has_device << " device_votes " << text(options.device_votes)
+       << "}";
+}
+
+void PrintTo(const RunningConfiguration& running, std::ostream* out) {
+  *out << "{quorum " << text(running.quorum) << " links " << text(running.links)
+       << " configured_token " << text(running.configured_token) << " crypto "
+       << text(running.crypto) << " token_timeout " << text(running.token_timeout)
+       << " consensus_timeout " << text(running.consensus_timeout) << " last_reload_succeeded "
+       << text(running.last_reload_succeeded) << "}";
+}
+
 void PrintTo(const LinkStatus& link, std::ostream* out) {
   *out << "{enabled " << link.enabled << " connected " << link.connected << " mtu_bytes "
        << link.mtu_bytes << " most_mtu_bytes " << link.most_mtu_bytes << " low_mtu_since "
@@ -217,7 +237,7 @@ void PrintTo(const Present& present, std::ostream* out) {
        << " wait_for_all_status " << present.wait_for_all_status << " device "
        << text(present.device) << " rules " << text(present.rules) << " reachability "
        << text(present.reachability) << " link_statistics " << text(present.link_statistics)
-       << " totem " << text(present.totem) << "}";
+       << " totem " << text(present.totem) << " running " << text(present.running) << "}";
 }
 
 void PrintTo(const QuorumHistory& history, std::ostream* out) {

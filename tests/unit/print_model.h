@@ -21,6 +21,8 @@ void PrintTo(const ClusterInfo& info, std::ostream* out);
 void PrintTo(const NodeConfiguration& configuration, std::ostream* out);
 void PrintTo(const DeviceConfiguration& device, std::ostream* out);
 void PrintTo(const QuorumRules& rules, std::ostream* out);
+void PrintTo(const QuorumOptions& options, std::ostream* out);
+void PrintTo(const RunningConfiguration& running, std::ostream* out);
 void PrintTo(const LinkStatus& link, std::ostream* out);
 void PrintTo(const Reachability& reachability, std::ostream* out);
 void PrintTo(const TrafficCounters& counters, std::ostream* out);

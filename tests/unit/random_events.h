@@ -80,7 +80,8 @@ class RandomEvents {
                                                          : TieBreaker::Kind::highest}},
             .device =
                 chance(50) ? std::optional{DeviceConfiguration{.model = name()}} : std::nullopt,
-            .nodes = configuration()};
+            .nodes = configuration(),
+            .running = RunningConfiguration{.links = chance(50) ? 1U : 2U}};
       case 8:
         return statistics();
       default:

@@ -235,6 +235,7 @@ class ReferenceModel {
         present.wait_for_all_status = configuration->wait_for_all_status;
         present.rules = configuration->rules;
         present.device = configuration->device;
+        present.running = configuration->running;
       }
       if (const auto* reachability = as<ReachabilityRead>(entry)) {
         present.reachability =
