@@ -89,11 +89,15 @@ string(REPLACE "@COMMON_STYLE@\n" "${COMMON_STYLE}" RUNBOOK_SHELL "${RUNBOOK_SHE
 configure_file(status/shell.cpp.in status/shell.cpp @ONLY)
 
 add_library(status STATIC
+  status/change_words.cpp
+  status/elements.cpp
   status/html.cpp
   status/json.cpp
   status/page.cpp
   status/runbook.cpp
   status/status.cpp
+  status/timeline_card.cpp
+  status/timeline_json.cpp
   status/words.cpp
   ${CMAKE_CURRENT_BINARY_DIR}/status/shell.cpp)
 target_link_libraries(status PUBLIC model PRIVATE fmt::fmt-header-only nlohmann_json::nlohmann_json)

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "status/json.h"
 
-#include <nlohmann/json.hpp>
 #include <optional>
 
+#include "status/json_values.h"
+#include "status/timeline_json.h"
 #include "status/words.h"
 
 namespace corosync_exporter::status {
@@ -12,27 +13,7 @@ using namespace model;
 
 namespace {
 
-using Json = nlohmann::ordered_json;  // keeps the keys in the order in which they are added
-
-Json value(bool flag) { return flag; }
-Json value(std::uint32_t count) { return count; }
-Json value(std::uint64_t count) { return count; }
-Json value(NodeId id) { return static_cast<std::uint32_t>(id); }
-Json value(SystemTime time) { return rfc3339(time); }
-Json value(Duration duration) { return in_seconds(duration); }
-Json value(std::chrono::microseconds duration) { return in_seconds(duration); }
-
-Json value(Source source) { return name_of(source); }
-
-Json value(const Failure& failure) {
-  Json object{{"call", failure.call}, {"error", failure.error}};
-  if (!failure.detail.empty()) {
-    object["detail"] = failure.detail;
-  }
-  return object;
-}
-
-Json value(const DeviceConfiguration& device) {
+Json device_object(const DeviceConfiguration& device) {
   Json object{{"model", device.model}};
   if (!device.host.empty()) {
     object["host"] = device.host;
@@ -41,25 +22,6 @@ Json value(const DeviceConfiguration& device) {
     object["algorithm"] = device.algorithm;
   }
   return object;
-}
-
-// The time on the clock of `now`.
-Json value(SteadyTime time, Moment now) { return value(on_clock(now, time)); }
-
-template <class Value>
-void add(Json& object, const char* key, const std::optional<Value>& known) {
-  if (known) {
-    object[key] = value(*known);
-  }
-}
-
-template <class Values, class Write>
-Json list(const Values& values, Write write) {
-  Json array = Json::array();
-  for (const auto& one : values) {
-    array.push_back(write(one));
-  }
-  return array;
 }
 
 Json cluster(const Status& status) {
@@ -84,7 +46,9 @@ Json cluster(const Status& status) {
     object["ring_sequence"] = status.ring->sequence;
   }
   add(object, "sync_in_progress", status.syncing);
-  add(object, "quorum_device", status.device);
+  if (status.device) {
+    object["quorum_device"] = device_object(*status.device);
+  }
   return object;
 }
 
@@ -189,58 +153,6 @@ Json source(const SourceView& view) {
   return object;
 }
 
-// ---- Changes -----------------------------------------------------------------------------------
-
-Json named(const Told& told, std::size_t index, NodeId id) {
-  Json object{{"id", value(id)}};
-  if (index < told.names.size() && !told.names[index].empty()) {
-    object["name"] = told.names[index];
-  }
-  return object;
-}
-
-Json event(const Told& told, Moment now) {
-  const Change& change = told.change;
-  Json object{{"kind", name_of(change.kind)}, {"at", value(told.at, now)}};
-  for (std::size_t i = 0; i < change.nodes.size(); ++i) {
-    object["nodes"].push_back(named(told, i, change.nodes[i]));
-  }
-  for (std::size_t i = 0; i < change.links.size(); ++i) {
-    object["links"].push_back(
-        {{"link", change.links[i].second}, {"node", named(told, i, change.links[i].first)}});
-  }
-  if (told.more != 0) {
-    object["more"] = told.more;
-  }
-  add(object, is_clock_step(change.kind) ? "step_seconds" : "lasted_seconds", change.lasted);
-  if (change.votes) {
-    object["from_votes"] = change.votes->first;
-    object["to_votes"] = change.votes->second;
-  }
-  if (change.mtu_bytes) {
-    object["from_bytes"] = change.mtu_bytes->first;
-    object["to_bytes"] = change.mtu_bytes->second;
-  }
-  add(object, "source", change.source);
-  add(object, "failure", change.failure);
-  return object;
-}
-
-Json entry(const TimelineEntry& entry, std::optional<Duration> loss_so_far, Moment now) {
-  const Told& first = headline(entry);
-  Json object{{"number", entry.number},
-              {"at", value(first.at, now)},
-              {"severity", name_of(weight_of(entry))},
-              {"summary", sentence(entry, loss_so_far)}};
-  if (entry.count > 1) {
-    object["count"] = entry.count;
-    object["first"] = value(first.at, now);
-    object["last"] = value(first.last, now);
-  }
-  object["events"] = list(entry.told, [now](const Told& told) { return event(told, now); });
-  return object;
-}
-
 std::string document(const Json& object) {
   return object.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
 }
@@ -287,10 +199,7 @@ std::string status_json(const Status& status, std::string_view version, std::str
   object["nodes"] = list(status.nodes, [&](const NodeView& one) { return node(one, status.now); });
   object["warnings"] = list(status.warnings, warning);
   object["sources"] = list(status.sources, source);
-  object["changes"] = Json::array();
-  for_each_newest_first(status, [&](const TimelineEntry& one, std::optional<Duration> so_far) {
-    object["changes"].push_back(entry(one, so_far, status.now));
-  });
+  add_timeline(object, status);
   return document(object);
 }
 

@@ -10,9 +10,10 @@
 #include <string_view>
 #include <vector>
 
+#include "status/elements.h"
 #include "status/html.h"
-#include "status/runbook.h"
 #include "status/shell.h"
+#include "status/timeline_card.h"
 #include "status/words.h"
 
 namespace corosync_exporter::status {
@@ -20,40 +21,6 @@ namespace corosync_exporter::status {
 using namespace model;
 
 namespace {
-
-constexpr std::size_t entries_in_sight = 12;  // of the timeline; the others are folded
-
-std::int64_t milliseconds(SystemTime time) {
-  return std::chrono::floor<std::chrono::milliseconds>(time).time_since_epoch().count();
-}
-
-std::string_view day_of(std::string_view rfc3339_time) {
-  return rfc3339_time.substr(0, rfc3339_time.find('T'));
-}
-
-// The script converts it to the reader's time zone.
-Html time_element(SystemTime time, Moment now) {
-  const std::string exact = rfc3339(time);
-  Html html;
-  html << "<time datetime='" << exact << "' title='" << exact << "'>";
-  if (day_of(exact) != day_of(rfc3339(now.system))) {
-    html << day_of(exact) << " ";
-  }
-  html << time_of_day(time) << " UTC</time>";
-  return html;
-}
-Html time_element(SteadyTime at, Moment now) { return time_element(on_clock(now, at), now); }
-
-// The time since something. The script updates it.
-Html age_element(SteadyTime since, Moment now) {
-  return Html{} << "<span class='age' data-since='" << milliseconds(on_clock(now, since)) << "'>"
-                << age_text(now.steady - since) << "</span>";
-}
-
-Html icon(std::string_view name) {
-  return Html{} << "<svg class='icon " << name << "' aria-hidden='true'><use href='#icon-" << name
-                << "'></use></svg>";
-}
 
 // ---- The verdict -------------------------------------------------------------------------------
 
@@ -171,16 +138,6 @@ Html membership(const Status& status) {
       html << "All " << configured << " nodes are members";
     }
     html << "</p>";
-  }
-  return html;
-}
-
-// A link to the alert's section in the runbook.
-Html what_to_do(std::string_view alert) {
-  Html html;
-  if (!alert.empty()) {
-    html << "<a class='act' href='runbook#" << anchor_of(alert)
-         << "' aria-label='What to do: " << alert << "'>What to do</a>";
   }
   return html;
 }
@@ -603,49 +560,6 @@ Html nodes(const Status& status) {
   return html;
 }
 
-// ---- The timeline ------------------------------------------------------------------------------
-
-Html timeline_entry(const TimelineEntry& entry, const Status& status,
-                    std::optional<Duration> loss_so_far) {
-  const Told& first = headline(entry);
-  const SteadyTime at = entry.count > 1 ? first.last : first.at;
-  const std::string_view weight = name_of(weight_of(entry));
-  Html html;
-  html << "<li class='" << weight << "'>" << time_element(first.at, status.now) << icon(weight)
-       << "<span class='what'>" << sentence(entry) << "</span><span class='ago'>";
-  if (loss_so_far) {
-    html << "for " << age_element(status.now.steady - *loss_so_far, status.now) << " so far";
-  } else if (entry.count > 1) {
-    html << "last " << time_element(at, status.now) << ", " << age_element(at, status.now)
-         << " ago";
-  } else {
-    html << age_element(at, status.now) << " ago";
-  }
-  html << "</span></li>";
-  return html;
-}
-
-Html timeline(const Status& status) {
-  std::size_t count = 0;
-  Html newest;
-  Html older;
-  for_each_newest_first(
-      status, [&](const TimelineEntry& entry, std::optional<Duration> loss_so_far) {
-        (count < entries_in_sight ? newest : older) << timeline_entry(entry, status, loss_so_far);
-        ++count;
-      });
-  Html html;
-  html << "<section class='timeline card'><h2>Events</h2><ol>" << newest << "</ol>";
-  if (count > entries_in_sight) {
-    html << "<details><summary>" << count - entries_in_sight << " earlier</summary><ol>" << older
-         << "</ol></details>";
-  }
-  html << "<p class='begun'>" << (status.timeline->entries().empty() ? "Nothing yet. " : "")
-       << "Watching since " << time_element(status.timeline->begun(), status.now)
-       << "</p></section>";
-  return html;
-}
-
 // ---- The rest ----------------------------------------------------------------------------------
 
 Html readings(const Status& status) {
@@ -713,7 +627,7 @@ Html content(const Status& status, const PageFrame& frame) {
   html << "<main id='status' class='" << name_of(status.verdict) << "' data-version='"
        << frame.version << "' data-title='" << title(status) << "' data-icon='"
        << look_of(status.verdict).favicon << "'>" << verdict(status) << votes(status)
-       << warnings(status) << nodes(status) << timeline(status) << facts(status) << "</main>";
+       << warnings(status) << nodes(status) << timeline_card(status) << facts(status) << "</main>";
   return html;
 }
 
@@ -749,7 +663,7 @@ std::string status_page(const Status& status, const PageFrame& frame) {
       return escaped(frame.version);
     }
     if (hole == "now") {
-      return std::to_string(milliseconds(status.now.system));
+      return std::to_string(unix_milliseconds(status.now.system));
     }
     return links(frame).markup();
   });

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Durations, votes and changes in English, for the page and for the JSON. Pure.
+// Durations, votes and outages in English, for the page and for the JSON. Pure.
 #pragma once
 
 #include <optional>
@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "model/foretell.h"
-#include "model/timeline.h"
 #include "status/status.h"
 
 namespace corosync_exporter::status {
@@ -37,20 +36,6 @@ namespace corosync_exporter::status {
 // A stable name, such as "votes".
 [[nodiscard]] std::string_view name_of(model::Cause cause);
 
-// How serious a change is, from good to critical.
-enum class Weight { good, info, warning, critical };
-[[nodiscard]] std::string_view name_of(Weight weight);
-[[nodiscard]] Weight weight_of(const model::TimelineEntry& entry);
-
-// The most important change of the entry. If there are several, the first of them.
-[[nodiscard]] const model::Told& headline(const model::TimelineEntry& entry);
-
-// The entry as a sentence without its full stop, beginning with the most important change: "Quorum
-// lost for 4.03 s; node2 and node3 left", or "12 times: node2 left". `loss_so_far`: the duration of
-// a loss of quorum that is not over yet.
-[[nodiscard]] std::string sentence(const model::TimelineEntry& entry,
-                                   std::optional<Duration> loss_so_far = std::nullopt);
-
 // Whether corosync does not answer a new connection. `waiting_since`: of the current call to
 // corosync, if there is one.
 [[nodiscard]] bool hangs_while_connecting(const model::ClusterState& state, SteadyTime now,
@@ -73,7 +58,5 @@ struct Outage {
 // The ring id as corosync's own tools and its log write it: "ab4c401.11", both parts in
 // hexadecimal.
 [[nodiscard]] std::string name_of(model::RingId ring);
-
-[[nodiscard]] std::string_view name_of(model::ChangeKind kind);
 
 }  // namespace corosync_exporter::status

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "print_model.h"
+#include "status/change_words.h"
 #include "story.h"
 
 namespace corosync_exporter::status {

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "status/elements.h"
+
+#include <chrono>
+#include <string>
+
+#include "status/runbook.h"
+#include "status/words.h"
+
+namespace corosync_exporter::status {
+
+namespace {
+
+std::string_view day_of(std::string_view rfc3339_time) {
+  return rfc3339_time.substr(0, rfc3339_time.find('T'));
+}
+
+}  // namespace
+
+std::int64_t unix_milliseconds(SystemTime time) {
+  return std::chrono::floor<std::chrono::milliseconds>(time).time_since_epoch().count();
+}
+
+Html time_element(SystemTime time, Moment now) {
+  const std::string exact = rfc3339(time);
+  Html html;
+  html << "<time datetime='" << exact << "' title='" << exact << "'>";
+  if (day_of(exact) != day_of(rfc3339(now.system))) {
+    html << day_of(exact) << " ";
+  }
+  html << time_of_day(time) << " UTC</time>";
+  return html;
+}
+
+Html time_element(SteadyTime at, Moment now) { return time_element(on_clock(now, at), now); }
+
+Html age_element(SteadyTime since, Moment now) {
+  return Html{} << "<span class='age' data-since='" << unix_milliseconds(on_clock(now, since))
+                << "'>" << age_text(now.steady - since) << "</span>";
+}
+
+Html icon(std::string_view name) {
+  return Html{} << "<svg class='icon " << name << "' aria-hidden='true'><use href='#icon-" << name
+                << "'></use></svg>";
+}
+
+Html what_to_do(std::string_view alert) {
+  Html html;
+  if (!alert.empty()) {
+    html << "<a class='act' href='runbook#" << anchor_of(alert)
+         << "' aria-label='What to do: " << alert << "'>What to do</a>";
+  }
+  return html;
+}
+
+}  // namespace corosync_exporter::status

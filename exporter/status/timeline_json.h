@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+// The events in the status as JSON. Pure.
+#pragma once
+
+#include "status/json_values.h"
+#include "status/status.h"
+
+namespace corosync_exporter::status {
+
+void add_timeline(Json& answer, const Status& status);
+
+}  // namespace corosync_exporter::status
