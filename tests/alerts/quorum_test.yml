@@ -253,7 +253,7 @@ tests:
               summary: A node lost quorum and has it again.
               description: "a:1 ( of cluster east) lost quorum within the last ten minutes and has it again. Losses since its exporter started: 1."
               runbook_url: http://a:1/runbook#corosyncquorumlostbriefly
-      - {<<: *told, eval_time: 15m}
+      - {<<: *told, eval_time: 14m}
       - {alertname: CorosyncQuorumLostBriefly, eval_time: 17m}
 
   # The timestamps in the series fit promtool's clock, which starts at 0.
