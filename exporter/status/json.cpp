@@ -146,6 +146,7 @@ Json warning(const Warning& warning) {
 
 Json source(const SourceView& view) {
   Json object{{"source", name_of(view.source)},
+              {"up", view.current},
               {"current", view.current},
               {"interrupted", view.interrupted}};
   add(object, "age_seconds", view.age);
