@@ -52,6 +52,7 @@ add_library(watch STATIC
   watch/connection_life.cpp
   watch/drain.cpp
   watch/error.cpp
+  watch/generation.cpp
   watch/readings.cpp
   watch/statistics_reader.cpp
   watch/subscription.cpp

@@ -35,9 +35,13 @@ std::optional<Number> number_from(const std::vector<char>& bytes) {
 CmapReader::CmapReader(Calls& calls, cmap_map_t map)
     : calls_{calls},
       connection_{connect<cmap_finalize>(
-          calls, "cmap_initialize_map",
-          [=](auto* handle) { return cmap_initialize_map(handle, map); }, "cmap_fd_get",
-          cmap_fd_get)} {}
+          calls, map == CMAP_MAP_ICMAP ? "cmap_initialize" : "cmap_initialize_map",
+          [=](auto* handle) {
+            // cmap_initialize_map sends a request, even for the map that a connection starts with.
+            return map == CMAP_MAP_ICMAP ? cmap_initialize(handle)
+                                         : cmap_initialize_map(handle, map);
+          },
+          "cmap_fd_get", cmap_fd_get)} {}
 
 std::optional<CmapReader::Value> CmapReader::value(const std::string& key, std::size_t longest) {
   Value value{.bytes = std::vector<char>(usual_size)};

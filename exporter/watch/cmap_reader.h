@@ -29,6 +29,7 @@ namespace corosync_exporter::watch {
 
 class CmapReader {
  public:
+  // REQUIRES: for another map than CMAP_MAP_ICMAP, corosync is version 3 (generation.h).
   CmapReader(Calls& calls, cmap_map_t map);
 
   // Always valid UTF-8: invalid bytes are replaced.

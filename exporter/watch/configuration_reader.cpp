@@ -250,7 +250,8 @@ Shared<RunningConfiguration> read_running_configuration(CmapReader& cmap) {
 
 }  // namespace
 
-ConfigurationReader::ConfigurationReader(Calls& calls) : cmap_{calls, CMAP_MAP_ICMAP} {
+ConfigurationReader::ConfigurationReader(Calls& calls)
+    : cmap_{calls, CMAP_MAP_ICMAP}, generation_{find_generation(cmap_)} {
   for (const char* const prefix : tracked_prefixes) {
     cmap_.track(prefix);
   }

@@ -14,6 +14,7 @@
 #include "model/events.h"
 #include "watch/call.h"
 #include "watch/cmap_reader.h"
+#include "watch/generation.h"
 
 namespace corosync_exporter::watch {
 
@@ -30,6 +31,7 @@ class ConfigurationReader {
   // `crypto` is empty if corosync.conf does not configure it.
   [[nodiscard]] const model::Settings& settings();
 
+  [[nodiscard]] Generation generation() const noexcept { return generation_; }
   [[nodiscard]] int descriptor() const noexcept { return cmap_.descriptor(); }
 
  private:
@@ -39,6 +41,7 @@ class ConfigurationReader {
   const Part& current(std::optional<Part>& part, Part (*read)(CmapReader&));
 
   CmapReader cmap_;
+  Generation generation_;
   // These cannot change while corosync runs, although a reload drops the keys of removed lines.
   std::optional<model::ClusterInfo> info_;
   std::optional<model::TieBreaker> tie_breaker_;

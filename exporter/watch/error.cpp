@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <system_error>
+#include <utility>
 
 namespace corosync_exporter::watch {
 
@@ -74,6 +75,11 @@ CorosyncError::CorosyncError(std::string_view call, cs_error_t code, int system_
                .error = error_name(code),
                .detail = detail_of(system_error),
                .system_error = system_error} {}
+
+CorosyncError::CorosyncError(std::string_view call, cs_error_t code, std::string detail)
+    : CorosyncError{call, code} {
+  failure_.detail = std::move(detail);
+}
 
 Failure own_failure(const std::exception& error) {
   return {.call = "corosync-exporter", .error = "internal error", .detail = error.what()};

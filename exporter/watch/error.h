@@ -26,14 +26,16 @@ class CorosyncError : public std::runtime_error {
  public:
   // `system_error`: errno after the call, or 0 if it means nothing.
   CorosyncError(std::string_view call, cs_error_t code, int system_error = 0);
+  // An error that the exporter itself has found. `detail` explains it.
+  CorosyncError(std::string_view call, cs_error_t code, std::string detail);
 
   [[nodiscard]] cs_error_t code() const noexcept { return code_; }
   // No access, no space left in /dev/shm, no memory, or no descriptors left, which may be those of
   // corosync. Another try would fail too, and each one costs: lines in corosync's log, or memory
-  // that libqb leaks.
+  // that libqb leaks. Or this corosync cannot be watched, which lasts until it is replaced.
   [[nodiscard]] bool is_refusal() const noexcept {
     return code_ == CS_ERR_ACCESS || code_ == CS_ERR_NO_SPACE || code_ == CS_ERR_NO_MEMORY ||
-           failure_.system_error == EMFILE;
+           code_ == CS_ERR_VERSION || failure_.system_error == EMFILE;
   }
   [[nodiscard]] const model::Failure& failure() const noexcept { return failure_; }
 

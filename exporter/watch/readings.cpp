@@ -51,7 +51,7 @@ void Readings::read(const Request& request, SteadyTime now, const Report& report
       try_source(Source::cfg, now, report, [&] { read_cfg(now, request.urgent, report); })) {
     succeed(Source::cfg, now, report);
   }
-  if (cmap && all_of_cmap && (groups_.totem || has_links_)) {
+  if (cmap && all_of_cmap && generation_ != Generation::v2 && (groups_.totem || has_links_)) {
     cmap = try_source(Source::cmap, now, report, [&] { read_statistics(now, until, report); });
   }
   if (cmap) {
@@ -97,6 +97,10 @@ void Readings::disconnect() {
   strangers_.clear();
   settings_.reset();
   encrypts_.reset();
+  // The next corosync may be of another version.
+  generation_.reset();
+  refuses_node_status_ = false;
+  has_links_ = false;
 }
 
 bool Readings::is_asked(Source source, const Request& request, SteadyTime now) {
@@ -177,8 +181,11 @@ Attempts& Readings::attempts(Source source) {
 
 void Readings::read_cmap(const Request& request, const Report& report) {
   ConfigurationReader& configuration = connected(configuration_);
+  generation_ = configuration.generation();
+  has_links_ = has_links_ && generation_ == Generation::v3_1;
   const ConfigurationRead reading = configuration.cluster(request.nodes);
-  has_links_ = groups_.links && reading.info.transport == "knet";
+  has_links_ = groups_.links && reading.info.transport == "knet" &&
+               generation_ == Generation::v3_1 && !refuses_node_status_;
   if (has_links_) {
     link_transports_ = configuration.link_transports();
   }
@@ -192,31 +199,41 @@ void Readings::read_cmap(const Request& request, const Report& report) {
 }
 
 void Readings::read_cfg(SteadyTime now, bool urgent, const Report& report) {
-  CfgReader& cfg = connected(cfg_);
-  const NodeId self = cfg.local_node();
+  const NodeId self = connected(cfg_).local_node();
   report(LocalNodeRead{.id = self});
-  std::vector<LinkId> links;
-  if (has_links_) {
-    ReachabilityRead reading;
-    for (const NodeId id : configured_) {
-      const auto stranger = strangers_.find(id);
-      if (id == self || (stranger != strangers_.end() && !stranger->second.may_try(now, urgent))) {
-        continue;
-      }
-      if (auto reachability = cfg.reachability(id)) {
-        strangers_.erase(id);
-        for (auto& [number, link] : reachability->links) {
-          link.transport = link_transports_.at(number);
-          links.emplace_back(id, number);
-        }
-        reading.nodes.emplace(id, *std::move(reachability));
-      } else {
-        strangers_.try_emplace(id, timing_).first->second.failed(now);
-      }
+  try {
+    links_ = has_links_ ? read_reachability(self, now, urgent, report) : std::vector<LinkId>{};
+  } catch (const CorosyncError& error) {
+    if (!CfgReader::lacks_node_status(error)) {
+      throw;
     }
-    report(reading);
+    refuses_node_status_ = true;
+    has_links_ = false;
   }
-  links_ = std::move(links);
+}
+
+std::vector<LinkId> Readings::read_reachability(NodeId self, SteadyTime now, bool urgent,
+                                                const Report& report) {
+  std::vector<LinkId> links;
+  ReachabilityRead reading;
+  for (const NodeId id : configured_) {
+    const auto stranger = strangers_.find(id);
+    if (id == self || (stranger != strangers_.end() && !stranger->second.may_try(now, urgent))) {
+      continue;
+    }
+    if (auto reachability = cfg_->reachability(id)) {
+      strangers_.erase(id);
+      for (auto& [number, link] : reachability->links) {
+        link.transport = link_transports_.at(number);
+        links.emplace_back(id, number);
+      }
+      reading.nodes.emplace(id, *std::move(reachability));
+    } else {
+      strangers_.try_emplace(id, timing_).first->second.failed(now);
+    }
+  }
+  report(reading);
+  return links;
 }
 
 void Readings::read_statistics(SteadyTime now, SteadyTime until, const Report& report) {

@@ -21,6 +21,7 @@
 #include "watch/cfg_reader.h"
 #include "watch/configuration_reader.h"
 #include "watch/drain.h"
+#include "watch/generation.h"
 #include "watch/statistics_reader.h"
 #include "watch/votequorum_reader.h"
 
@@ -88,6 +89,9 @@ class Readings {
   [[nodiscard]] Attempts& attempts(model::Source source);
   void read_cmap(const Request& request, const Report& report);
   void read_cfg(SteadyTime now, bool urgent, const Report& report);
+  // Returns the links to the other nodes. REQUIRES: `cfg_` is connected.
+  [[nodiscard]] std::vector<model::LinkId> read_reachability(model::NodeId self, SteadyTime now,
+                                                             bool urgent, const Report& report);
   // If there are many links, reads those for which there is time until `until`.
   void read_statistics(SteadyTime now, SteadyTime until, const Report& report);
   void give_up(model::Source source, Drain::EndedBy ended_by = Drain::EndedBy::corosync);
@@ -110,6 +114,10 @@ class Readings {
   std::unique_ptr<ConfigurationReader> configuration_;
   std::unique_ptr<StatisticsReader> statistics_;
   std::unique_ptr<CfgReader> cfg_;
+
+  // Of the corosync that `configuration_` was last connected to
+  std::optional<Generation> generation_;
+  bool refuses_node_status_ = false;  // it is 3.1.0
 
   // Results of one reading that the next one needs
   bool has_links_ = false;  // only knet has statistics of links

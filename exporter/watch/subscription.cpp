@@ -8,6 +8,7 @@
 
 #include "base/clock.h"
 #include "base/utf8.h"
+#include "watch/generation.h"
 
 namespace corosync_exporter::watch {
 
@@ -78,6 +79,10 @@ void Subscription::Inbox::add(MakeEvent&& make_event) noexcept {
 }
 
 void Subscription::open(Calls& calls) {
+  if (find_generation(cmap_.emplace(calls, CMAP_MAP_ICMAP)) != Generation::v3_1) {
+    throw too_old("cmap_get");
+  }
+  cmap_.reset();
   subscribe_to_quorum(calls);
   if (has_provider()) {
     subscribe_to_votequorum(calls);
@@ -128,6 +133,9 @@ std::vector<int> Subscription::descriptors() const {
   }
   if (votequorum_) {
     descriptors.push_back(votequorum_.descriptor());
+  }
+  if (cmap_) {
+    descriptors.push_back(cmap_->descriptor());
   }
   return descriptors;
 }

@@ -14,11 +14,13 @@
 
 #include <exception>
 #include <memory>
+#include <optional>
 #include <utility>
 #include <vector>
 
 #include "model/events.h"
 #include "watch/call.h"
+#include "watch/cmap_reader.h"
 #include "watch/handle.h"
 
 namespace corosync_exporter::watch {
@@ -27,7 +29,8 @@ class Subscription {
  public:
   using Events = std::vector<std::pair<Moment, model::Event>>;
 
-  // Subscribes with CS_TRACK_CHANGES (quorum_trackstart(3)): to the present state and to each
+  // First finds out which requests this corosync knows (generation.h). Then subscribes with
+  // CS_TRACK_CHANGES (quorum_trackstart(3)): to the present state and to each
   // change. The present state can be dispatched at once, because corosync queues it before it
   // answers. Call it once. After an error, give what is half open to Drain.
   void open(Calls& calls);
@@ -85,6 +88,7 @@ class Subscription {
   std::uint32_t quorum_type_ = QUORUM_FREE;
   Connection<quorum_finalize> quorum_;
   Connection<votequorum_finalize> votequorum_;
+  std::optional<CmapReader> cmap_;  // while open() finds out the generation
 };
 
 }  // namespace corosync_exporter::watch

@@ -91,7 +91,7 @@ class EndpointsTest(case.ClusterCase):
         status = exporter.status()
         self.assertEqual(status['reason'], 'corosync is not running on this node')
         self.assertEqual(status['failure'], {
-            'call': 'quorum_model_initialize', 'error': 'CS_ERR_LIBRARY',
+            'call': 'cmap_initialize', 'error': 'CS_ERR_LIBRARY',
             'detail': 'Connection refused'})
         self.assertEqual(exporter.get('/-/healthy').status, 200)
 

@@ -118,6 +118,7 @@ add_unit_tests(watch_tests MEASURES_TIME
     drain_test.cpp
     error_test.cpp
     fake_corosync_test.cpp
+    generation_test.cpp
     handle_test.cpp
     no_memory.cpp
     readings_test.cpp

@@ -214,7 +214,7 @@ TEST_P(CmapFailureTest, IsThrownWithTheNameOfTheCallAndLeavesNoHandle) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Calls, CmapFailureTest,
-                         ::testing::Values(FailingCase{"cmap_initialize_map", CS_ERR_ACCESS},
+                         ::testing::Values(FailingCase{"cmap_initialize", CS_ERR_ACCESS},
                                            FailingCase{"cmap_fd_get", CS_ERR_BAD_HANDLE},
                                            FailingCase{"cmap_track_add", CS_ERR_EXIST},
                                            FailingCase{"cmap_dispatch", CS_ERR_LIBRARY},

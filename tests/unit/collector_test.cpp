@@ -205,12 +205,12 @@ TEST_F(CollectorTest, ANewerRequestKeepsTheStatisticsOfTheReplacedOne) {
 }
 
 TEST_F(CollectorTest, ANewerRequestReplacesOneThatHasNotBegun) {
-  fake_corosync::hang("cmap_initialize_map");
+  fake_corosync::hang("cmap_initialize");
   collector_->read({.nodes = ids({51})});
-  ASSERT_TRUE(fake_corosync::wait_until_hanging("cmap_initialize_map"));
+  ASSERT_TRUE(fake_corosync::wait_until_hanging("cmap_initialize"));
   collector_->read({.nodes = ids({52})});
   collector_->read({.nodes = ids({53})});
-  fake_corosync::release("cmap_initialize_map");
+  fake_corosync::release("cmap_initialize");
 
   std::vector<NodeId> asked;
   for (const auto& report : wait_until_done(2)) {
@@ -479,13 +479,13 @@ TEST_F(CollectorTest, CancelsACallThatHangsWhileItStops) {
 }
 
 TEST_F(CollectorTest, DropsRequestsThatHaveNotBegunWhenItStops) {
-  fake_corosync::hang("cmap_initialize_map");
+  fake_corosync::hang("cmap_initialize");
   collector_->read({.has_provider = false});
-  ASSERT_TRUE(fake_corosync::wait_until_hanging("cmap_initialize_map"));
+  ASSERT_TRUE(fake_corosync::wait_until_hanging("cmap_initialize"));
   collector_->connect();
   collector_->read({.has_provider = true});
   EXPECT_FALSE(collector_->stop(nullptr, 1ms));
-  fake_corosync::release("cmap_initialize_map");
+  fake_corosync::release("cmap_initialize");
   collector_.reset();
   EXPECT_EQ(fake_corosync::calls("quorum_model_initialize"), 0U);
   EXPECT_EQ(fake_corosync::calls("votequorum_initialize"), 0U);
@@ -517,8 +517,8 @@ TEST_P(CollectorHangTest, IsWaitedForOnlyForTheGivenTime) {
 INSTANTIATE_TEST_SUITE_P(
     Calls, CollectorHangTest,
     ::testing::Values(HangCase{"votequorum_initialize"}, HangCase{"votequorum_getinfo"},
-                      HangCase{"cmap_initialize_map"}, HangCase{"cmap_track_add"},
-                      HangCase{"cmap_get"}, HangCase{"cmap_iter_next"},
+                      HangCase{"cmap_initialize"}, HangCase{"cmap_initialize_map"},
+                      HangCase{"cmap_track_add"}, HangCase{"cmap_get"}, HangCase{"cmap_iter_next"},
                       HangCase{"corosync_cfg_initialize"}, HangCase{"corosync_cfg_local_get"},
                       HangCase{"corosync_cfg_node_status_get"}, HangCase{"quorum_trackstop"},
                       HangCase{"votequorum_trackstop"}),

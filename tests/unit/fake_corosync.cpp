@@ -360,6 +360,9 @@ class Corosync {
       errno = ECONNREFUSED;
       return CS_ERR_LIBRARY;
     }
+    if (!knows(call)) {
+      return CS_ERR_INVALID_PARAM;
+    }
     auto connection = std::make_shared<Connection>(service, process_->connect());
     set_up(*connection);
     connections_[*handle] = std::move(connection);
@@ -409,7 +412,7 @@ class Corosync {
     if (waits == Waits::yes && connection->controlled) {
       return CS_ERR_TRY_AGAIN;
     }
-    return answer(*connection);
+    return knows(call) ? answer(*connection) : CS_ERR_INVALID_PARAM;
   }
 
   cs_error_t dispatch(Service service, std::string_view call, std::uint64_t handle,
@@ -514,6 +517,23 @@ class Corosync {
         }
       }
     }
+  }
+
+  // Whether this version has a handler for the request of this call. If not, corosync 2 would
+  // crash.
+  bool knows(std::string_view call) {
+    static const std::map<std::string_view, Version> since{
+        {"cmap_initialize_map", Version::v3_0},
+        {"quorum_model_initialize", Version::v3_1_0},
+        {"corosync_cfg_node_status_get", Version::v3_1_7}};
+    const auto found = since.find(call);
+    if (found == since.end() || cluster_.version >= found->second) {
+      return true;
+    }
+    if (cluster_.version < Version::v3_1_0) {  // a client cannot tell 3.1.0 from later versions
+      complain(std::string{call} + ": this corosync lacks the request");
+    }
+    return false;
   }
 
   void record(std::string_view call) { ++calls_[std::this_thread::get_id()][std::string{call}]; }
@@ -653,6 +673,24 @@ auto votequorum_device_info(std::uint32_t node, const std::string& info) {
   };
 }
 #endif
+
+// The keys that a corosync of this version has whatever its configuration.
+std::optional<CmapValue> own_key(Version version, std::string_view key) {
+  if (key == "runtime.totem.pg.mrp.srp.mtt_rx_token" && version < Version::v3_0) {
+    return std::uint32_t{0};
+  }
+  if (key == "runtime.config.totem.token" &&
+      (version == Version::v2_3 || version == Version::v2_4)) {
+    return std::uint32_t{1000};
+  }
+  if (key == "runtime.config.totem.knet_pmtud_interval" && version >= Version::v3_0) {
+    return std::uint32_t{30};
+  }
+  if (key == "runtime.services.cfg.4.rx" && version >= Version::v3_1_0) {
+    return std::uint64_t{0};
+  }
+  return std::nullopt;
+}
 
 bool is_configured(const Cluster& cluster, std::uint32_t node) {
   return std::ranges::any_of(cluster.cmap, [&](const auto& entry) {
@@ -1092,6 +1130,11 @@ cs_error_t votequorum_getinfo(votequorum_handle_t handle, unsigned int nodeid,
 
 // libcmap
 
+cs_error_t cmap_initialize(cmap_handle_t* handle) {
+  return corosync().connect(Service::cmap, "cmap_initialize", handle,
+                            [](const Connection& /*connection*/) {});
+}
+
 cs_error_t cmap_initialize_map(cmap_handle_t* handle, cmap_map_t map) {
   return corosync().connect(Service::cmap, "cmap_initialize_map", handle,
                             [&](Connection& connection) { connection.map = map; });
@@ -1119,10 +1162,14 @@ cs_error_t cmap_get(cmap_handle_t handle, const char* key_name, void* value, siz
         }
         const auto& keys = statistics ? corosync().cluster_.statistics : corosync().cluster_.cmap;
         const auto found = keys.find(key_name);
-        if (found == keys.end()) {
+        const auto stored = found != keys.end() ? found->second
+                            : statistics
+                                ? std::nullopt
+                                : fake_corosync::own_key(corosync().cluster_.version, key_name);
+        if (!stored) {
           return CS_ERR_NOT_EXIST;
         }
-        const auto encoded = std::visit(fake_corosync::Encode{}, found->second);
+        const auto encoded = std::visit(fake_corosync::Encode{}, *stored);
         if (value != nullptr) {
           if (*value_len < encoded.bytes.size()) {
             if (statistics) {

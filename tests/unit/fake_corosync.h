@@ -52,7 +52,11 @@ using CmapValue =
     std::variant<std::string, std::uint8_t, std::uint16_t, std::uint32_t, std::uint64_t,
                  std::int8_t, std::int16_t, std::int32_t, std::int64_t, float, double, Binary>;
 
+enum class Version { v2_2, v2_3, v2_4, v3_0, v3_1_0, v3_1_7 };
+
 struct Cluster {
+  // Decides which requests corosync knows, and the keys that show it, which `cmap` need not have.
+  Version version = Version::v3_1_7;
   bool has_provider = true;
   std::uint32_t local_node = 0;
   quorum_ring_id ring{};
@@ -157,6 +161,7 @@ void thaw();
 // - a handle is used after it was finalized, or with another service;
 // - a handle is finalized in its own callback;
 // - the structure of callbacks has no callbacks;
+// - this version of corosync lacks the request, except corosync_cfg_node_status_get in 3.1.0;
 // - a call would crash corosync or cause errors in its log: it reads statistics into a buffer that
 //   may be too small, lists all statistics, tracks them, or asks for the status of a node that is
 //   not configured.

@@ -127,7 +127,8 @@ TEST_F(ReadingsTest, KeepsItsConnections) {
   read();
   EXPECT_EQ(fake_corosync::open_handles(), 4U);
   EXPECT_EQ(fake_corosync::calls("votequorum_initialize"), 1U);
-  EXPECT_EQ(fake_corosync::calls("cmap_initialize_map"), 2U);
+  EXPECT_EQ(fake_corosync::calls("cmap_initialize"), 1U);
+  EXPECT_EQ(fake_corosync::calls("cmap_initialize_map"), 1U);
   EXPECT_EQ(fake_corosync::calls("corosync_cfg_initialize"), 1U);
 }
 
@@ -158,7 +159,7 @@ TEST_F(ReadingsTest, DuringASyncOnlyVotequorumIsRead) {
   ASSERT_EQ(events.size(), 2U);
   EXPECT_TRUE(has<VotesRead>(events));
   EXPECT_TRUE(has<SourceRead>(events));
-  EXPECT_EQ(fake_corosync::calls("cmap_initialize_map"), 0U);
+  EXPECT_EQ(fake_corosync::calls("cmap_initialize"), 0U);
   EXPECT_EQ(fake_corosync::calls("corosync_cfg_initialize"), 0U);
 }
 
@@ -321,7 +322,7 @@ INSTANTIATE_TEST_SUITE_P(Calls, ReadingFailureTest,
                          ::testing::Values(FailureCase{"votequorum_initialize", Source::votequorum},
                                            FailureCase{"votequorum_fd_get", Source::votequorum},
                                            FailureCase{"votequorum_getinfo", Source::votequorum},
-                                           FailureCase{"cmap_initialize_map", Source::cmap},
+                                           FailureCase{"cmap_initialize", Source::cmap},
                                            FailureCase{"cmap_fd_get", Source::cmap},
                                            FailureCase{"cmap_track_add", Source::cmap},
                                            FailureCase{"cmap_dispatch", Source::cmap},
@@ -462,7 +463,7 @@ TEST_P(ReadingRefusalTest, PausesTheSource) {
 }
 
 TEST_P(ReadingRefusalTest, IsRetriedAfterThePause) {
-  fake_corosync::fail_next("cmap_initialize_map", GetParam());
+  fake_corosync::fail_next("cmap_initialize", GetParam());
   EXPECT_TRUE(has<ReadingFailed>(read()));
   now_ += 30s;
   EXPECT_TRUE(has<ConfigurationRead>(read()));
@@ -546,8 +547,7 @@ TEST_P(LastingTest, ACallWithoutAnAnswerIsMadeAndCancelledThirteenTimes) {
 INSTANTIATE_TEST_SUITE_P(Sources, LastingTest,
                          ::testing::Values(LastingCase{"votequorum_getinfo", Source::votequorum,
                                                        "votequorum_initialize"},
-                                           LastingCase{"cmap_get", Source::cmap,
-                                                       "cmap_initialize_map"},
+                                           LastingCase{"cmap_get", Source::cmap, "cmap_initialize"},
                                            LastingCase{"corosync_cfg_local_get", Source::cfg,
                                                        "corosync_cfg_initialize"}),
                          [](const auto& row) { return std::string{name_of(row.param.source)}; });

@@ -106,7 +106,8 @@ TEST_P(ConnectErrorTest, MayLastLongAndIsReportedOnce) {
 
 INSTANTIATE_TEST_SUITE_P(
     Errors, ConnectErrorTest,
-    ::testing::Combine(::testing::Values("quorum_model_initialize", "quorum_fd_get",
+    ::testing::Combine(::testing::Values("cmap_initialize", "cmap_fd_get",
+                                         "quorum_model_initialize", "quorum_fd_get",
                                          "quorum_trackstart", "votequorum_initialize",
                                          "votequorum_fd_get", "votequorum_trackstart"),
                        errors),
@@ -206,7 +207,7 @@ TEST_F(WatcherTest, RetriesQuicklyAtFirstAndThenLessOften) {
   fake_corosync::kill();
   const auto before = std::chrono::steady_clock::now();
   start(timing);
-  ASSERT_TRUE(run_until([&] { return fake_corosync::calls("quorum_model_initialize") >= 5; }));
+  ASSERT_TRUE(run_until([&] { return fake_corosync::calls("cmap_initialize") >= 5; }));
   EXPECT_GE(std::chrono::steady_clock::now() - before, 10ms + 20ms + 30ms + 30ms);
   fake_corosync::start();
   run_until_synced();

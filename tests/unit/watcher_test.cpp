@@ -70,7 +70,7 @@ TEST_F(WatcherTest, TracksChangesOnEachServiceOnce) {
 TEST_F(WatcherTest, WaitsForACorosyncThatDoesNotRun) {
   fake_corosync::kill();
   start();
-  const std::pair<std::string, std::string> refused{"quorum_model_initialize", "CS_ERR_LIBRARY"};
+  const std::pair<std::string, std::string> refused{"cmap_initialize", "CS_ERR_LIBRARY"};
   ASSERT_TRUE(run_until([&] { return state_.connect_errors[refused] >= 10; }));
   EXPECT_EQ(state_.disconnected_by->detail, "Connection refused");
   EXPECT_FALSE(is_up(state_, now()));
@@ -392,7 +392,7 @@ TEST_F(WatcherTest, AFailedReadingIsRepeatedBeforeTheNextPoll) {
   fake_corosync::fail_next("cmap_initialize_map", CS_ERR_LIBRARY);
   start(timing);
   run_until_settled();
-  EXPECT_EQ(fake_corosync::calls("cmap_initialize_map"), 3U);  // icmap twice, statistics once
+  EXPECT_EQ(fake_corosync::calls("cmap_initialize_map"), 2U);
 }
 
 TEST_F(WatcherTest, ReadingsThatArriveAfterTheConnectionWasLostAreIgnored) {

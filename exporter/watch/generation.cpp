@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "watch/generation.h"
+
+namespace corosync_exporter::watch {
+
+Generation find_generation(CmapReader& icmap) {
+  // Only corosync 2 has its statistics in this map. It is the one that a mistake would crash, so it
+  // is tested first, and corosync 3 needs a proof of its own.
+  if (icmap.number("runtime.totem.pg.mrp.srp.mtt_rx_token")) {
+    if (icmap.number("runtime.config.totem.token")) {
+      return Generation::v2;
+    }
+  } else if (icmap.number("runtime.config.totem.knet_pmtud_interval")) {  // with any transport
+    // Each kind of message between the nodes has a counter. cfg got its fifth kind in 3.1.0.
+    return icmap.number("runtime.services.cfg.4.rx") ? Generation::v3_1 : Generation::v3_0;
+  }
+  throw too_old("cmap_get");
+}
+
+CorosyncError too_old(std::string_view call) {
+  return {call, CS_ERR_VERSION, "the exporter needs corosync 3.1 or newer"};
+}
+
+}  // namespace corosync_exporter::watch
