@@ -29,6 +29,7 @@ add_library(model STATIC
   model/cluster_state.cpp
   model/facts.cpp
   model/foretell.cpp
+  model/qnetd_host.cpp
   model/running_configuration.cpp
   model/timeline.cpp
   model/view.cpp)
@@ -56,6 +57,7 @@ add_library(watch STATIC
   watch/readings.cpp
   watch/statistics_reader.cpp
   watch/subscription.cpp
+  watch/this_machine.cpp
   watch/votequorum_reader.cpp
   watch/watcher.cpp)
 target_link_libraries(watch PUBLIC chronicle model system)

@@ -174,6 +174,8 @@ class Transition {
       }
       node.configured = configuration.configured;
       node.configured_votes = configuration.votes;
+      node.addresses = std::move(configuration.addresses);
+      node.version = configuration.version;
     }
     forget_former(nodes);
     state_.nodes = std::move(nodes);

@@ -84,6 +84,8 @@ struct Node {
   std::optional<std::string> name{};
   bool configured = false;
   std::uint32_t configured_votes = 1;
+  std::vector<std::string> addresses{};  // these two as in NodeConfiguration
+  std::optional<std::uint64_t> version{};
   std::uint64_t joins = 0;
   std::uint64_t leaves = 0;
   std::optional<SteadyTime> last_joined{};

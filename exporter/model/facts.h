@@ -111,14 +111,22 @@ struct ClusterInfo {
 // The quorum device in corosync.conf (quorum.device), whether or not corosync-qdevice runs.
 struct DeviceConfiguration {
   std::string model{};
-  std::string host{};       // of corosync-qnetd; only with model net
-  std::string algorithm{};  // empty if not configured: the default depends on the version
+  std::string host{};            // of corosync-qnetd; only with model net
+  std::string algorithm{};       // empty if not configured, which means ffsplit
+  bool is_this_machine = false;  // `host` is a name or an address of the exporter's machine
+  // How long votequorum waits for the device's vote, normally and in a membership sync.
+  std::chrono::milliseconds timeout = std::chrono::seconds{10};
+  std::chrono::milliseconds sync_timeout = std::chrono::seconds{30};
+  // How long heuristics may delay the vote in a sync. Empty if they are off.
+  std::optional<std::chrono::milliseconds> heuristics_timeout{};
   bool operator==(const DeviceConfiguration&) const = default;
 };
 struct NodeConfiguration {
   std::string name{};       // nodelist.node.N.name, else the address of link 0, else the node id
   bool configured = false;  // in the nodelist; if not, only a callback has named it
   std::uint32_t votes = 1;  // nodelist.node.N.quorum_votes
+  std::vector<std::string> addresses{};    // of its links, as configured: they may be names
+  std::optional<std::uint64_t> version{};  // the totem.config_version that it last announced
   bool operator==(const NodeConfiguration&) const = default;
 };
 

@@ -23,6 +23,7 @@ struct QuorumOptions {
   std::vector<std::uint32_t> node_votes{};  // one for each entry of the node list
   bool lists_this_node = false;             // if not, votequorum ignores the node list
   std::optional<std::uint32_t> expected_votes{};
+  bool expected_votes_tracking = false;
   bool two_node = false;
   std::optional<bool> wait_for_all{};  // if empty, it follows two_node
   bool last_man_standing = false;

@@ -8,8 +8,10 @@
 #include <string_view>
 #include <utility>
 
+#include "base/parse_number.h"
 #include "watch/cmap_keys.h"
 #include "watch/configuration_checksum.h"
+#include "watch/this_machine.h"
 
 namespace corosync_exporter::watch {
 
@@ -51,6 +53,16 @@ std::vector<std::string> node_prefixes(CmapReader& cmap) {
   }
 }
 
+std::vector<std::string> read_addresses(CmapReader& cmap, const std::string& node_prefix) {
+  std::vector<std::string> addresses;
+  for (int link = 0; link < CFG_MAX_LINKS; ++link) {
+    if (auto address = cmap.text(node_prefix + "ring" + std::to_string(link) + "_addr")) {
+      addresses.push_back(std::move(*address));
+    }
+  }
+  return addresses;
+}
+
 std::map<NodeId, NodeConfiguration> read_nodelist(CmapReader& cmap) {
   std::map<NodeId, NodeConfiguration> nodes;
   for (const std::string& prefix : node_prefixes(cmap)) {
@@ -63,7 +75,8 @@ std::map<NodeId, NodeConfiguration> read_nodelist(CmapReader& cmap) {
       nodes[id] = {
           .name = std::move(name),
           .configured = true,
-          .votes = static_cast<std::uint32_t>(cmap.number(prefix + "quorum_votes").value_or(1))};
+          .votes = static_cast<std::uint32_t>(cmap.number(prefix + "quorum_votes").value_or(1)),
+          .addresses = read_addresses(cmap, prefix)};
     }
   }
   return nodes;
@@ -76,16 +89,33 @@ std::optional<DeviceConfiguration> read_device(CmapReader& cmap) {
   if (model.empty()) {
     return std::nullopt;
   }
-  return DeviceConfiguration{.model = std::move(model),
+  DeviceConfiguration device{.model = std::move(model),
                              .host = cmap.text(prefix + "net.host").value_or(""),
                              .algorithm = cmap.text(prefix + "net.algorithm").value_or("")};
+  const auto timeout = [&](const char* key, std::chrono::milliseconds by_default) {
+    const auto count = parse_number<std::uint32_t>(cmap.text_of_any(prefix + key).value_or(""));
+    return count ? std::chrono::milliseconds{*count} : by_default;
+  };
+  device.timeout = timeout("timeout", device.timeout);
+  device.sync_timeout = timeout("sync_timeout", device.sync_timeout);
+  if (cmap.text(prefix + "heuristics.mode").value_or("off") != "off") {
+    device.heuristics_timeout = timeout("heuristics.sync_timeout", device.sync_timeout / 2);
+  }
+  return device;
+}
+
+bool read_has_version(CmapReader& cmap) {
+  return cmap.number("totem.config_version").value_or(0) != 0;
 }
 
 // A node that is not in the nodelist: it was removed, or the cluster has no nodelist.
 NodeConfiguration read_unlisted_node(CmapReader& cmap, NodeId id) {
   const auto addresses = cmap.text("runtime.members." + to_string(id) + ".ip");
   const auto address = addresses ? first_address(*addresses) : std::nullopt;
-  return {.name = address ? std::string{*address} : to_string(id)};
+  if (!address) {
+    return {.name = to_string(id)};
+  }
+  return {.name = std::string{*address}, .addresses = {std::string{*address}}};
 }
 
 std::vector<std::string> read_link_transports(CmapReader& cmap) {
@@ -195,6 +225,7 @@ std::optional<std::uint32_t> votes(std::optional<std::uint64_t> number) {
 QuorumOptions read_quorum_options(CmapReader& cmap) {
   const auto is_on = [&](const char* key) { return cmap.number(key).value_or(0) != 0; };
   QuorumOptions options{.lists_this_node = cmap.number("nodelist.local_node_pos").has_value(),
+                        .expected_votes_tracking = is_on("quorum.expected_votes_tracking"),
                         .two_node = is_on("quorum.two_node"),
                         .last_man_standing = is_on("quorum.last_man_standing"),
                         .auto_tie_breaker = is_on("quorum.auto_tie_breaker"),
@@ -267,6 +298,7 @@ const Part& ConfigurationReader::current(std::optional<Part>& part, Part (*read)
       device_.reset();
       link_transports_.reset();
       settings_.reset();
+      has_version_.reset();
       running_.reset();
     }
   };
@@ -278,7 +310,12 @@ const Part& ConfigurationReader::current(std::optional<Part>& part, Part (*read)
 
 ConfigurationRead ConfigurationReader::cluster(const std::vector<NodeId>& nodes) {
   const auto running = current(running_, read_running_configuration);
-  const auto device = current(device_, read_device);
+  const bool has_version = current(has_version_, read_has_version);
+  auto device = current(device_, read_device);
+  if (device) {  // each time, because a floating address moves
+    is_device_here_ = is_this_machine(device->host).value_or(is_device_here_);
+    device->is_this_machine = is_device_here_;
+  }
   const auto& nodelist = current(nodelist_, read_nodelist);
   if (!info_) {
     // corosync.conf(5): knet is the default since 3.0.
@@ -298,6 +335,10 @@ ConfigurationRead ConfigurationReader::cluster(const std::vector<NodeId>& nodes)
   for (const NodeId id : nodes) {
     if (!reading.nodes.contains(id)) {
       reading.nodes[id] = read_unlisted_node(cmap_, id);
+    }
+    if (has_version) {
+      reading.nodes[id].version =
+          cmap_.number("runtime.members." + to_string(id) + ".config_version");
     }
   }
   return reading;

@@ -41,6 +41,7 @@ class ConfigurationReader {
   const Part& current(std::optional<Part>& part, Part (*read)(CmapReader&));
 
   CmapReader cmap_;
+  bool is_device_here_ = false;  // the last answer of is_this_machine
   Generation generation_;
   // These cannot change while corosync runs, although a reload drops the keys of removed lines.
   std::optional<model::ClusterInfo> info_;
@@ -49,6 +50,7 @@ class ConfigurationReader {
   std::optional<std::optional<model::DeviceConfiguration>> device_;  // inner: none configured
   std::optional<std::vector<std::string>> link_transports_;
   std::optional<model::Settings> settings_;
+  std::optional<bool> has_version_;  // totem.config_version
   std::optional<model::Shared<model::RunningConfiguration>> running_;
 };
 

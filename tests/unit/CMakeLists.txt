@@ -82,6 +82,7 @@ add_unit_tests(model_tests
     changes_test.cpp
     cluster_state_test.cpp
     foretell_test.cpp
+    qnetd_host_test.cpp
     random_events_test.cpp
     timeline_test.cpp
     view_test.cpp

@@ -74,9 +74,9 @@ INSTANTIATE_TEST_SUITE_P(Values, WaitingForAllTest,
 
 TEST_F(ConfigurationReaderTest, ReadsTheNameAndTheVotesOfANode) {
   const std::map<NodeId, NodeConfiguration> expected{
-      {id(1), {.name = "alpha", .configured = true, .votes = 5}},
-      {id(2), {.name = "beta", .configured = true, .votes = 6}},
-      {id(3), {.name = "gamma", .configured = true, .votes = 7}}};
+      {id(1), {.name = "alpha", .configured = true, .votes = 5, .addresses = {"10.0.0.1"}}},
+      {id(2), {.name = "beta", .configured = true, .votes = 6, .addresses = {"10.0.0.2"}}},
+      {id(3), {.name = "gamma", .configured = true, .votes = 7, .addresses = {"10.0.0.3"}}}};
   EXPECT_EQ(reader_.cluster({}).nodes, expected);
 }
 
@@ -146,7 +146,8 @@ TEST_F(ConfigurationReaderTest, TheAddressIsTheNameOfAnUnlistedNode) {
   fake_corosync::change([](Cluster& cluster) {
     cluster.cmap["runtime.members.8.ip"] = "r(0) ip(10.0.0.8) r(1) ip(10.1.0.8) ";
   });
-  const NodeConfiguration expected{.name = "10.0.0.8", .configured = false, .votes = 1};
+  const NodeConfiguration expected{
+      .name = "10.0.0.8", .configured = false, .votes = 1, .addresses = {"10.0.0.8"}};
   EXPECT_EQ(reader_.cluster(ids({1, 8})).nodes.at(id(8)), expected);
 }
 
@@ -210,6 +211,38 @@ TEST_F(ConfigurationReaderTest, AQuorumDeviceExistsAsLongAsItHasAModel) {
   EXPECT_EQ(reader_.cluster({}).device, expected);
   fake_corosync::change([](Cluster& cluster) { cluster.cmap["quorum.device.model"] = ""; });
   EXPECT_EQ(reader_.cluster({}).device, std::nullopt);
+}
+
+TEST_F(ConfigurationReaderTest, ReadsTheTimeoutsOfAQuorumDeviceAndWhetherItsHostIsThisMachine) {
+  fake_corosync::change([](Cluster& cluster) {
+    cluster.cmap["quorum.device.model"] = "net";
+    cluster.cmap["quorum.device.net.host"] = "localhost";
+    cluster.cmap["quorum.device.timeout"] = std::uint32_t{3000};
+    cluster.cmap["quorum.device.sync_timeout"] = std::uint32_t{8000};
+    cluster.cmap["quorum.device.heuristics.mode"] = "sync";
+  });
+  DeviceConfiguration expected{.model = "net",
+                               .host = "localhost",
+                               .is_this_machine = true,
+                               .timeout = 3s,
+                               .sync_timeout = 8s,
+                               .heuristics_timeout = 4s};
+  EXPECT_EQ(reader_.cluster({}).device, expected);
+  fake_corosync::change(
+      [](Cluster& cluster) { cluster.cmap["quorum.device.heuristics.sync_timeout"] = "9000"; });
+  expected.heuristics_timeout = 9s;
+  EXPECT_EQ(reader_.cluster({}).device, expected);
+}
+
+TEST_F(ConfigurationReaderTest, TheVersionsOfTheNodesAreReadOnlyIfTheConfigurationHasOne) {
+  fake_corosync::change([](Cluster& cluster) {
+    cluster.cmap.erase("totem.config_version");
+    cluster.cmap["runtime.members.2.config_version"] = std::uint64_t{8};
+  });
+  EXPECT_EQ(reader_.cluster(ids({2})).nodes.at(id(2)).version, std::nullopt);
+  fake_corosync::change(
+      [](Cluster& cluster) { cluster.cmap["totem.config_version"] = std::uint64_t{7}; });
+  EXPECT_EQ(reader_.cluster(ids({2})).nodes.at(id(2)).version, 8U);
 }
 
 TEST_F(ConfigurationReaderTest, AQuorumDeviceMayHaveOnlyAModel) {

@@ -136,7 +136,9 @@ void PrintTo(const ClusterInfo& info, std::ostream* out) {
 
 void PrintTo(const DeviceConfiguration& device, std::ostream* out) {
   *out << "{model " << device.model << " host " << device.host << " algorithm " << device.algorithm
-       << "}";
+       << " is_this_machine " << device.is_this_machine << " timeout " << text(device.timeout)
+       << " sync_timeout " << text(device.sync_timeout) << " heuristics_timeout "
+       << text(device.heuristics_timeout) << "}";
 }
 
 void PrintTo(const QuorumRules& rules, std::ostream* out) {
@@ -146,7 +148,8 @@ void PrintTo(const QuorumRules& rules, std::ostream* out) {
 
 void PrintTo(const NodeConfiguration& configuration, std::ostream* out) {
   *out << "{name " << text(configuration.name) << " configured " << configuration.configured
-       << " votes " << configuration.votes << "}";
+       << " votes " << configuration.votes << " addresses " << text(configuration.addresses)
+       << " version " << text(configuration.version) << "}";
 }
 
 void PrintTo(const QuorumOptions& options, std::ostream* out) {
@@ -258,7 +261,8 @@ void PrintTo(const PauseHistory& history, std::ostream* out) {
 
 void PrintTo(const Node& node, std::ostream* out) {
   *out << "{name " << text(node.name) << " configured " << node.configured << " configured_votes "
-       << node.configured_votes << " joins " << node.joins << " leaves " << node.leaves
+       << node.configured_votes << " addresses " << text(node.addresses) << " version "
+       << text(node.version) << " joins " << node.joins << " leaves " << node.leaves
        << " last_joined " << text(node.last_joined) << " last_left " << text(node.last_left) << "}";
 }
 

@@ -475,6 +475,8 @@ class ReferenceModel {
       node = node.value_or(Node{});
       node->configured = configured;
       node->configured_votes = found->second.votes;
+      node->addresses = found->second.addresses;
+      node->version = found->second.version;
       // The configured name. If the node was never configured, the first name that was read.
       if (configured || (!ever_configured && !node->name)) {
         node->name = found->second.name;

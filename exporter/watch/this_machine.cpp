@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// The kernel's routes tell whether an address is local: connect(2) on a datagram socket only looks
+// one up. getifaddrs(3) would need a netlink socket, which the service may not open. bind(2) alone
+// proves nothing, because many clusters set ip_nonlocal_bind for their floating addresses.
+#include "watch/this_machine.h"
+
+#include <arpa/inet.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
+#include <sys/utsname.h>
+
+#include <cerrno>
+#include <cstring>
+
+#include "base/descriptor.h"
+#include "model/qnetd_host.h"
+
+namespace corosync_exporter::watch {
+namespace {
+
+template <class Address>
+sockaddr* as_sockaddr(Address& address) {
+  return static_cast<sockaddr*>(static_cast<void*>(&address));
+}
+
+// There is no route from an address that is not local.
+bool has_address(const Descriptor& probe, sockaddr_in address) {
+  return bind(probe.get(), as_sockaddr(address), sizeof address) == 0 &&
+         connect(probe.get(), as_sockaddr(address), sizeof address) == 0;
+}
+
+// A local address is its own source (RFC 6724, rule 1).
+bool has_address(const Descriptor& probe, sockaddr_in6 address) {
+  sockaddr_in6 source{};
+  socklen_t size = sizeof source;
+  return connect(probe.get(), as_sockaddr(address), sizeof address) == 0 &&
+         getsockname(probe.get(), as_sockaddr(source), &size) == 0 &&
+         std::memcmp(&source.sin6_addr, &address.sin6_addr, sizeof source.sin6_addr) == 0;
+}
+
+template <class Address>
+std::optional<bool> is_local(int family, const Address& address) {
+  const Descriptor probe{socket(family, SOCK_DGRAM | SOCK_CLOEXEC, 0)};
+  if (probe.get() < 0) {
+    return errno == EAFNOSUPPORT ? std::optional{false} : std::nullopt;
+  }
+  return has_address(probe, address);
+}
+
+}  // namespace
+
+std::optional<bool> is_this_machine(const std::string& host) {
+  if (sockaddr_in address{}; inet_pton(AF_INET, host.c_str(), &address.sin_addr) == 1) {
+    address.sin_family = AF_INET;
+    return is_local(AF_INET, address);
+  }
+  if (sockaddr_in6 address{}; inet_pton(AF_INET6, host.c_str(), &address.sin6_addr) == 1) {
+    address.sin6_family = AF_INET6;
+    return is_local(AF_INET6, address);
+  }
+  utsname machine{};
+  return model::is_same_host(host, "localhost") ||
+         (uname(&machine) == 0 && model::is_same_host(host, &machine.nodename[0]));
+}
+
+}  // namespace corosync_exporter::watch
