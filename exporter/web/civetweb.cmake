@@ -8,9 +8,28 @@
 #
 # For the system's library, CIVETWEB_HOOKS has the compiler definitions of web/hooks.cpp.
 
+# web/gate.cpp depends on how civetweb calls poll. From 1.17 on, each call has a second descriptor: the program
+# would build, but lose keep-alive and its limit on slow requests.
+function(require_tested_civetweb header)
+  set(tested 1.15 1.16)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${header})
+  file(STRINGS ${header} line REGEX "^#define CIVETWEB_VERSION ")
+  string(REGEX MATCH "[0-9][^\"]*" version "${line}")
+  if(NOT version IN_LIST tested)
+    list(JOIN tested " and " tested)
+    message(FATAL_ERROR
+      "${header} is from civetweb \"${version}\", but the exporter was tested only with ${tested}. With other "
+      "versions, it may silently lose keep-alive and its limit on slow requests. Put the source of a tested "
+      "version into ${PROJECT_SOURCE_DIR}/build/civetweb; see docs/install.md.")
+  endif()
+endfunction()
+
 set(source ${PROJECT_SOURCE_DIR}/build/civetweb)
 if(NOT EXISTS ${source}/src/civetweb.c)
   find_package(civetweb REQUIRED CONFIG)
+  get_target_property(directories civetweb::civetweb INTERFACE_INCLUDE_DIRECTORIES)
+  find_file(civetweb_header civetweb.h HINTS ${directories} NO_CACHE REQUIRED)
+  require_tested_civetweb(${civetweb_header})
   add_library(civetweb ALIAS civetweb::civetweb)
   set(COROSYNC_EXPORTER_HAS_TLS 0)
   # The program's functions replace those of libc, also for shared libraries.
@@ -21,12 +40,13 @@ if(NOT EXISTS ${source}/src/civetweb.c)
   return()
 endif()
 
+require_tested_civetweb(${source}/include/civetweb.h)
 enable_language(C)
 
 add_library(civetweb STATIC ${PROJECT_SOURCE_DIR}/exporter/web/civetweb.c)
 # civetweb includes openssl/engine.h, but uses nothing of it with OPENSSL_API_3_0. Newer systems, such as
-# RHEL 10, do not have it, so it gets an empty one.
-file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/civetweb/openssl/engine.h "")
+# RHEL 10, do not have it, so it gets an empty one. It is written only once, or each run of cmake would cause a build.
+file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/civetweb/openssl/engine.h CONTENT "\n")
 target_include_directories(civetweb SYSTEM
   PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/civetweb ${source}/src PUBLIC ${source}/include)
 target_compile_definitions(civetweb PRIVATE
