@@ -10,7 +10,7 @@ from exporter import TRY_SECONDS, Exporter
 from flood import DAWDLERS, HALF_A_HANDSHAKE, Flood
 from namespaces import Client
 
-CROWDS = ((1, 8), (24, 8), (200, 1))  # addresses, and connections of each; the exporter accepts 8
+CROWDS = ((1, 8), (1, 500), (24, 8), (200, 1))  # addresses, and connections of each; the exporter accepts 8
 PAUSE = 0.05
 
 

@@ -17,7 +17,7 @@ import exporter
 import lab
 from exposition import labels
 from stalls import Stalls
-from waiting import wait_until
+from waiting import TimeLimitMissed, wait_until
 
 SKIPPED = 77  # ctest's SKIP_RETURN_CODE
 
@@ -117,8 +117,8 @@ class ClusterCase(unittest.TestCase):
     LINKS = 1
     CONF = {}  # variations, see lab.corosync_conf
 
-    # A test that fails is repeated once if the machine stood still for this long during the test. Corosync then
-    # forms new rings, and limits on time mean nothing.
+    # A test is repeated once if it has only missed time limits, and the machine stood still for this long during
+    # the test. Corosync then forms new rings, and limits on time mean nothing.
     EXCUSED_SECONDS = 0.5
 
     @classmethod
@@ -139,19 +139,24 @@ class ClusterCase(unittest.TestCase):
         self._log_ends = {node: self.lab.log_end(node) for node in self.lab.nodes}
 
     def run(self, result=None):
-        failures, errors = (len(result.failures), len(result.errors)) if result else (0, 0)
+        if not isinstance(result, Result):
+            return super().run(result)
+        failures, errors, late = len(result.failures), len(result.errors), len(result.late)
 
         def fails():
             super(ClusterCase, self).run(result)
-            if not result or (len(result.failures), len(result.errors)) == (failures, errors):
-                return False
-            self.tell_what_was_logged()
-            return True
-        if fails():
+            count = len(result.failures) - failures + len(result.errors) - errors
+            if count:
+                self.tell_what_was_logged()
+            return count
+        count = fails()
+        if count and count == len(result.late) - late:
             longest = max((end - begin for begin, end in self.stalls.spans), default=0)
             if longest > self.EXCUSED_SECONDS:
-                _tell(self.id(), f'is repeated, because the machine stood still for {longest:.1f} s')
-                del result.failures[failures:], result.errors[errors:]
+                # tests/run repeats such a line at its end.
+                print(f'\nnote: {self.id()} is repeated, because the machine stood still for {longest:.1f} s: '
+                      + '; '.join(result.late[late:]), file=sys.stderr)
+                del result.failures[failures:]
                 fails()
         return result
 
@@ -214,7 +219,7 @@ class ClusterCase(unittest.TestCase):
         if differences := _differences(page, before):
             raise AssertionError('\n'.join(['they differ:', *differences]))
         if self._expected(exporter.node) != before:
-            raise AssertionError("corosync's state changed during the scrape")
+            raise TimeLimitMissed("corosync's state changed during the scrape")
         return page
 
     def _expected(self, node):
@@ -222,8 +227,12 @@ class ClusterCase(unittest.TestCase):
             return votequorum_families(self.lab, node)
         return members_families(self.lab.cmap(node), node)
 
+    def assert_in_time(self, seconds, limit, what):
+        if seconds >= limit:
+            raise TimeLimitMissed(f'{what} took {seconds:.2f} s; the limit is {limit:g} s')
+
     def assert_stops_at_once(self, exporter):
-        self.assertLess(exporter.stop(), STOP_SECONDS)
+        self.assert_in_time(exporter.stop(), STOP_SECONDS, 'the end after SIGTERM')
 
     def assert_unknown(self, page):
         """Corosync does not answer, and the page has no current values."""
@@ -360,7 +369,26 @@ def _tell(who, text):
     print(f'--- {who}:\n{text.rstrip()}', file=sys.stderr)
 
 
-class _TimedResult(unittest.TextTestResult):
+class Result(unittest.TextTestResult):
+    """Prints the time of each test, and knows which failures are missed time limits."""
+
+    def __init__(self, *arguments, **options):
+        super().__init__(*arguments, **options)
+        self.late = []  # the messages of these failures
+
+    def addFailure(self, test, err):
+        super().addFailure(test, err)
+        self._note(err)
+
+    def addSubTest(self, test, subtest, err):
+        super().addSubTest(test, subtest, err)
+        if err:
+            self._note(err)
+
+    def _note(self, err):
+        if isinstance(err[1], TimeLimitMissed):
+            self.late.append(str(err[1]).partition('\n')[0])
+
     def startTest(self, test):
         self._start = time.monotonic()
         super().startTest(test)
@@ -408,4 +436,4 @@ def main(*tools, https=False, built=()):
 
     # SIGTERM then acts like Ctrl-C, so the cleanup takes the clusters down.
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    unittest.main(testRunner=unittest.TextTestRunner(resultclass=_TimedResult, verbosity=2))
+    unittest.main(testRunner=unittest.TextTestRunner(resultclass=Result, verbosity=2))

@@ -71,7 +71,7 @@ class FakeQdeviceTest(case.ClusterCase):
             self.assertEqual(page.value('corosync_quorate'), 1, 'there is no new verdict yet')
         busy = self.lab.cpu_seconds(1) - busy
         self.assertLess(busy, 0.2 * WATCHED_SECONDS, "seconds of corosync's CPU time")
-        self.assertLess(max(scrapes), case.SCRAPE_SECONDS)
+        self.assert_in_time(max(scrapes), case.SCRAPE_SECONDS, 'a scrape')
         # On a busy machine, a call may wait for the CPU. Requests that corosync cannot answer would be more.
         self.assertLessEqual(page.total('corosync_exporter_calls_cancelled_total'), cancelled + 1)
 

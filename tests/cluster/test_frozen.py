@@ -89,7 +89,7 @@ class FrozenCorosyncTest(case.ClusterCase):
             passed = time.monotonic() - start
             for exporter, unfrozen in before.items():
                 page, seconds = exporter.scrape()
-                self.assertLess(seconds, case.SCRAPE_SECONDS, f'{passed:.1f} s after the freeze')
+                self.assert_in_time(seconds, case.SCRAPE_SECONDS, f'a scrape {passed:.1f} s after the freeze')
                 self._check_frozen_page(page, unfrozen, passed)
             if stopped and passed > stopped[0][0]:
                 _, exporter = stopped.pop(0)

@@ -38,7 +38,7 @@ class OutageTest(case.ClusterCase):
         for passed in every(0.5, ABSENT_SECONDS):
             page, seconds = exporter.scrape()
             self.assert_unknown(page)
-            self.assertLess(seconds, case.SCRAPE_SECONDS)
+            self.assert_in_time(seconds, case.SCRAPE_SECONDS, 'a scrape')
             ready = exporter.get('/-/ready')
             self.assertEqual(ready.status, 503)
             self.assertIn('corosync', ready.body.lower(), 'the answer must have a reason')

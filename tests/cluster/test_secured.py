@@ -325,7 +325,7 @@ class SecuredTest(PrometheusCase):
                 ends.set()
             for each in guesses:
                 each.result()
-        self.assertLess(seconds, 5)
+        self.assert_in_time(seconds, 5, 'a scrape')
         told = re.findall(r'wrong user or password" address=127\.0\.[1-6]\.1\n', exporter.log())
         self.assertEqual(len(told), 5)
 
@@ -337,7 +337,7 @@ class SecuredTest(PrometheusCase):
             client.sendall(f'GET / HTTP/1.1\r\n{header}\r\n\r\n'.encode())
             before = exporter.cpu_seconds()
             wait_until(lambda: exporter.cpu_seconds() > before + 0.5, 20, 'the exporter computes the hash')
-            self.assertLess(exporter.stop(), case.STOP_SECONDS)
+            self.assert_stops_at_once(exporter)
 
     # --- renewal ---
 
@@ -423,7 +423,7 @@ class SecuredTest(PrometheusCase):
             exporter.hang_up()
             wait_until(lambda: exporter.log().count('web configuration reloaded') == number,
                        RELOAD_SECONDS, 'the configuration is reloaded')
-            self.assertLess(watch.seconds(), ASKED_SECONDS)
+            self.assert_in_time(watch.seconds(), ASKED_SECONDS, 'the reload')
             self.assertEqual(self.shown_serial(exporter), serial_of(renewed.certificate))
             self.assertEqual([self.status_with(exporter, text) for text in (password, before)],
                              [200, 401])

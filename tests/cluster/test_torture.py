@@ -1,28 +1,24 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Slow, persistent and faulty clients must not delay the scrapes of others."""
+"""Slow, persistent and faulty clients must not keep others from their scrapes. long_crowds.py has such clients from
+many addresses, and tests/benchmark/crowds.py measures the delays."""
 
 import contextlib
-import math
 import os
 import pathlib
 import random
 import re
 import socket
-import statistics
-import sys
 import time
-import unittest
 
 import case
 from certificates import Authority
-from exporter import built
-from flood import DAWDLERS, HALF_A_REQUEST, HALF_A_HANDSHAKE, Flood, client_hello
+from flood import HALF_A_REQUEST, Flood, client_hello
 from namespaces import Client
 from waiting import every, wait_until
 
-# The longest time of a scrape, from the connect to the last byte, whatever other clients do.
-SCRAPE_SECONDS = 1
+# Prometheus's default timeout. If 500 incomplete requests got the threads in turn, a scrape would wait for 40 s.
+SCRAPE_SECONDS = 10
 
 ATTACK_SECONDS = 5
 
@@ -40,11 +36,6 @@ MOST_TURNS = 20
 
 # More addresses than are necessary to keep all threads of the server busy.
 MANY_SOURCES = [f'127.0.1.{number}' for number in range(1, 9)]
-
-CROWD_SIZE = 200  # connections of each kind
-CROWDS = [[f'127.0.2.{number}' for number in range(1, count + 1)] for count in (25, 200)]
-CROWD_SECONDS = 2
-ATTEMPTS = 3
 
 # By default, AddressSanitizer keeps freed memory for some time, which would look like a leak.
 NO_QUARANTINE = ('env', 'ASAN_OPTIONS=' + ':'.join(
@@ -136,7 +127,7 @@ ANSWER = re.compile(rb'HTTP/1\.1 (\d{3}) [ -~]+\r\n'
                     rb'(.*)', re.DOTALL)
 
 
-class TortureTest(case.ClusterCase):
+class TortureCase(case.ClusterCase):
     NODES = 1
 
     @classmethod
@@ -153,6 +144,8 @@ class TortureTest(case.ClusterCase):
         return self.start_exporter(1, f'--web.config.file={self.config}',
                                    client=Client(tls=self.context), **how)
 
+
+class TortureTest(TortureCase):
     # --- slow clients ---
 
     def test_silent_clients_do_not_delay_others(self):
@@ -171,49 +164,15 @@ class TortureTest(case.ClusterCase):
     def test_incomplete_requests_do_not_delay_others_over_https(self):
         self._assert_delays_nobody(self.start_secured_exporter(), 500, HALF_A_REQUEST, self.context)
 
-    # Crowds have 25 addresses, each with as many connections as it may have, or 200 addresses.
-
-    def test_many_slow_clients_do_not_delay_others(self):
-        self._assert_crowds_delay_nobody(self.start_exporter(1), DAWDLERS)
-
-    def test_many_slow_clients_do_not_delay_others_over_https(self):
-        exporter = self.start_secured_exporter()
-        self._assert_crowds_delay_nobody(exporter, over_https(self.context))
-
-    def test_many_slow_clients_do_not_delay_the_page_of_256_nodes(self):
-        self._assert_crowds_delay_nobody(self.start_exporter(1, binary=large_page()), DAWDLERS)
-
-    def test_many_slow_clients_do_not_delay_the_page_of_256_nodes_over_https(self):
-        self._assert_crowds_delay_nobody(self.start_secured_exporter(binary=large_page()),
-                                         over_https(self.context), one_by_one=False)
-
-    def _assert_crowds_delay_nobody(self, exporter, kinds, one_by_one=True):
-        """First each kind of client alone, then all kinds at once.
-
-        A scrape waits at most until each address of the crowd has got one answer. With 200 addresses and
-        the page of 256 nodes, this takes longer than a scrape may take otherwise.
-        """
-        elsewhere = Client(source='127.0.0.2', tls=exporter.client.tls)
-        alone = statistics.median(exporter.scrape(elsewhere)[1] for _ in range(20))
-        for sources in CROWDS:
-            most = max(SCRAPE_SECONDS, len(sources) * alone)
-            for together in (*([kind] for kind in kinds if one_by_one), list(kinds)):
-                with self.subTest(' and '.join(together), addresses=len(sources)):
-                    crowd = [{'sources': sources} | kinds[kind] for kind in together]
-                    # Other load on the machine may delay scrapes, but not each time.
-                    slowest = (_slowest_scrape(exporter, elsewhere, crowd, 10 * most) for _ in range(ATTEMPTS))
-                    self.assertTrue(any(seconds < most for seconds in slowest), f'each time {most:.2f} s or more')
-
     def _assert_delays_nobody(self, exporter, count, says, tls=None):
-        """`count` clients send `says` and nothing else. Scrapes stay fast, and no descriptor leaks."""
+        """`count` clients send `says` and nothing else. Each scrape gets its page, and no descriptor leaks."""
         descriptors = self.assert_agrees(exporter).value('process_open_fds')
         elsewhere = Client(source='127.0.0.2', tls=exporter.client.tls)
         with Flood(exporter, count, says, tls=tls):
-            slowest = 0
             for _ in every(0.1, ATTACK_SECONDS):
                 page, seconds = exporter.scrape(elsewhere)
-                slowest = max(slowest, seconds)
-        self.assertLess(slowest, SCRAPE_SECONDS)
+                self.assertEqual(page.value('corosync_quorate'), 1)
+                self.assert_in_time(seconds, SCRAPE_SECONDS, 'a scrape')
         # If the flood is slow, each new connection ends an old one (400) instead of being refused (429).
         refused = sum(page.total('corosync_exporter_http_requests_total', code=code) for code in ('400', '429'))
         if says:
@@ -242,7 +201,7 @@ class TortureTest(case.ClusterCase):
 
     def _is_answered(self, exporter):
         with contextlib.suppress(OSError):
-            return exporter.scrape()[1] < SCRAPE_SECONDS
+            return exporter.page().value('corosync_up') == 1
 
     # --- faulty clients ---
 
@@ -286,34 +245,6 @@ class TortureTest(case.ClusterCase):
         self.assertIn(int(status) // 100, (2, 4, 5))
         self.assertNotEqual(status, b'500')
         self.assertIn(b'Content-Length: %d\r\n' % len(body), headers)
-
-
-def _slowest_scrape(exporter, client, crowd, timeout):
-    """The seconds of the client's slowest scrape beside this crowd: the arguments of a Flood for each kind.
-
-    Infinite if a scrape fails. On a busy machine, this client may be so slow that it has to leave, too.
-    """
-    with contextlib.ExitStack() as floods:
-        for how in crowd:
-            floods.enter_context(Flood(exporter, CROWD_SIZE, **how))
-        try:
-            return max(exporter.scrape(client, timeout=timeout)[1] for _ in every(0.1, CROWD_SECONDS))
-        except OSError as error:
-            print(f'a scrape failed: {error!r}', file=sys.stderr)
-            return math.inf
-
-
-def large_page():
-    """An exporter with the page of 256 nodes."""
-    binary = built('large_page')
-    if not binary.exists():
-        raise unittest.SkipTest('large_page was not built')
-    return binary
-
-
-def over_https(context):
-    """DAWDLERS with TLS, and the clients that exist only with TLS."""
-    return {name: how | {'tls': context} for name, how in DAWDLERS.items()} | HALF_A_HANDSHAKE
 
 
 def answer_to(exporter, says):

@@ -50,18 +50,10 @@ constexpr auto patience = 120s;
 // The number of connections that the server accepts from one address. Each of them occupies a
 // thread; the server has three times as many threads.
 constexpr int most_of_one_address = 8;
-// Without a wakeup, civetweb's threads check only every 2 s whether to stop.
-constexpr auto at_once = 1500ms;
 
-// Returns the shortest time, because a busy machine may delay the server. Repeats only a slow one.
-template <class Measure>
-Clock::duration shortest(Measure measure) {
-  auto best = Clock::duration::max();
-  for (int attempt = 0; attempt < 3 && best >= at_once; ++attempt) {
-    best = std::min(best, measure());
-  }
-  return best;
-}
+// Much less than the server would wait for its clients: 130 s for an idle one, and 40 s for 500
+// incomplete requests. tests/benchmark measures the times.
+constexpr auto without_waiting = 15s;
 
 class Client {
  public:
@@ -352,21 +344,16 @@ class KeptTest : public ServerTest {
 };
 
 TEST_F(KeptTest, AConnectionIsKeptForTheNextRequest) {
-  const auto end = [&] {
-    start({{"127.0.0.1", 0}});
-    const Client client{port()};
-    for (int i = 0; i < 3; ++i) {
-      client.send(plain_request);
-      const Reply reply = next_reply(client);
-      EXPECT_EQ(reply.status, "200 OK");
-      EXPECT_EQ(reply.body, body_text);
-      EXPECT_TRUE(reply.has("Connection: keep-alive"));
-    }
-    const auto took = stop();
-    EXPECT_EQ(client.receive(), "");
-    return took;
-  };
-  EXPECT_LT(shortest(end), at_once);
+  const Client client{port()};
+  for (int i = 0; i < 3; ++i) {
+    client.send(plain_request);
+    const Reply reply = next_reply(client);
+    EXPECT_EQ(reply.status, "200 OK");
+    EXPECT_EQ(reply.body, body_text);
+    EXPECT_TRUE(reply.has("Connection: keep-alive"));
+  }
+  EXPECT_LT(stop(), without_waiting);
+  EXPECT_EQ(client.receive(), "");
 }
 
 // A proxy and a lenient parser might disagree about the end of such a request.
@@ -603,16 +590,11 @@ std::string scrape_from(const std::string& address, std::uint16_t port) {
   return parse_reply(client.receive()).status;
 }
 
-// If incomplete requests held the threads, the scrape would wait for their timeout of 2 s.
-TEST_F(ServerTest, IncompleteRequestsOfOneAddressDoNotDelayOthers) {
-  const auto scrape = [&] {
-    start({{"127.0.0.1", 0}});
-    const auto halting = connect(500, port(), "GET /met");
-    const auto begin = Clock::now();
-    EXPECT_EQ(scrape_from("127.0.0.2", port()), "200 OK");
-    return Clock::now() - begin;
-  };
-  EXPECT_LT(shortest(scrape), at_once);
+TEST_F(ServerTest, IncompleteRequestsOfOneAddressDoNotBlockOthers) {
+  const auto halting = connect(500, port(), "GET /met");
+  const auto begin = Clock::now();
+  EXPECT_EQ(scrape_from("127.0.0.2", port()), "200 OK");
+  EXPECT_LT(Clock::now() - begin, without_waiting);
 }
 
 TEST_F(ServerTest, TooManyConnectionsOfOneClientAreRefusedAndCounted) {
@@ -647,36 +629,25 @@ TEST_F(KeptTest, AnIncompleteLaterRequestTimesOut) {
   (void)client.receive();  // fails unless the server closes the connection
 }
 
-TEST_F(ServerTest, EndsAtOnceWhenIdle) {
-  const auto end = [&] {
-    start({{"127.0.0.1", 0}});
-    return stop();
-  };
-  EXPECT_LT(shortest(end), at_once);
-}
+TEST_F(ServerTest, EndsWhenIdle) { EXPECT_LT(stop(), without_waiting); }
 
-TEST_F(ServerTest, EndsAtOnceWhateverItsClientsDo) {
-  const auto end = [&] {
-    start({{"127.0.0.1", 0}});
-    const auto silent = connect(200, port(), "");
-    const auto not_reading =
-        connect(3, port(), "GET /big HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
-    // With a sanitizer, it takes long to create these answers. That is not part of the end.
-    for (const auto& client : not_reading) {
-      EXPECT_EQ(client->receive_exactly(1), "H");
-    }
-    const auto halting = connect(most_of_one_address, port(), "GET /met", "127.0.0.2");
-    const auto others_halting = connect(most_of_one_address, port(), "GET /met", "127.0.0.3");
-    // This request is answered after the others were accepted, so they have their threads by now.
-    EXPECT_EQ(get("/metrics").status, "200 OK");
-    EXPECT_FALSE(counter_.answered().contains(429)) << "all of them must have a thread";
-    const auto took = stop();
-    // The server answers half a request with 400, or closes the connection without an answer.
-    const std::string reply = halting.front()->receive();
-    EXPECT_TRUE(reply.empty() || parse_reply(reply).status == "400 Bad Request") << reply;
-    return took;
-  };
-  EXPECT_LT(shortest(end), at_once);
+TEST_F(ServerTest, EndsWhateverItsClientsDo) {
+  const auto silent = connect(200, port(), "");
+  const auto not_reading =
+      connect(3, port(), "GET /big HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
+  // With a sanitizer, it takes long to create these answers. That is not part of the end.
+  for (const auto& client : not_reading) {
+    EXPECT_EQ(client->receive_exactly(1), "H");
+  }
+  const auto halting = connect(most_of_one_address, port(), "GET /met", "127.0.0.2");
+  const auto others_halting = connect(most_of_one_address, port(), "GET /met", "127.0.0.3");
+  // This request is answered after the others were accepted, so they have their threads by now.
+  EXPECT_EQ(get("/metrics").status, "200 OK");
+  EXPECT_FALSE(counter_.answered().contains(429)) << "all of them must have a thread";
+  EXPECT_LT(stop(), without_waiting);
+  // The server answers half a request with 400, or closes the connection without an answer.
+  const std::string reply = halting.front()->receive();
+  EXPECT_TRUE(reply.empty() || parse_reply(reply).status == "400 Bad Request") << reply;
 }
 
 std::size_t open_descriptors() {
@@ -795,15 +766,12 @@ TEST_F(Ipv6Test, SilentClientsOverIpv6DoNotOccupyThreads) {
   EXPECT_FALSE(counter_.answered().contains(429)) << "they do not count as connections";
 }
 
-TEST_F(Ipv6Test, EndsAtOnceWhateverItsClientsDoOverIpv6) {
-  const auto end = [&] {
-    start({{"", 0}});
-    const auto halting = connect(most_of_one_address, port(), "GET /met", "", "::1");
-    EXPECT_EQ(status_at("127.0.0.1", port()), "200 OK");
-    EXPECT_FALSE(counter_.answered().contains(429)) << "all of them must have a thread";
-    return stop();
-  };
-  EXPECT_LT(shortest(end), at_once);
+TEST_F(Ipv6Test, EndsWhateverItsClientsDoOverIpv6) {
+  start({{"", 0}});
+  const auto halting = connect(most_of_one_address, port(), "GET /met", "", "::1");
+  EXPECT_EQ(status_at("127.0.0.1", port()), "200 OK");
+  EXPECT_FALSE(counter_.answered().contains(429)) << "all of them must have a thread";
+  EXPECT_LT(stop(), without_waiting);
 }
 
 // From now on, this process gets no IPv6 socket, like under systemd's RestrictAddressFamilies or on
