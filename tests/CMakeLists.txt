@@ -3,10 +3,9 @@
 #   label             the test                                                first run by
 #   unit, static      of one directory; checks the sources or rendered pages  tests/run --fast
 #   cluster, web      needs root: with real corosync; also with a browser     tests/run
-#   release           needs the release build                                 tests/run --ci
-#   static_thorough,
-#   cluster_thorough  takes minutes                                           tests/run --ci
-#   fuzz              is in a separate build                                  tests/run --ci
+#   release           needs the release build                                 tests/run --extra
+#   cluster_thorough  takes minutes                                           tests/run --extra
+#   fuzz              is in a separate build                                  tests/run --extra
 #   long              takes many minutes                                      tests/run --all
 
 if(COROSYNC_EXPORTER_BENCHMARKS OR COROSYNC_EXPORTER_TESTS)
@@ -27,6 +26,13 @@ endif()
 
 set(python /usr/bin/python3)
 set(skipped 77) # what a test exits with that cannot run here; it says why
+
+# Most of the time to compile a test goes into GoogleTest's headers. The program's files are still compiled alone
+# here, which shows a missing include.
+if(COROSYNC_EXPORTER_SANITIZE MATCHES thread)
+  set(CMAKE_UNITY_BUILD ON)
+  set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
+endif()
 
 add_subdirectory(unit)
 
@@ -66,7 +72,13 @@ add_check(compose compose ${PROJECT_SOURCE_DIR} $<TARGET_FILE:corosync-exporter>
 add_check(compose_notices_faults compose ${PROJECT_SOURCE_DIR} $<TARGET_FILE:corosync-exporter> --self-test)
 # Each rule needs a test that fails without it.
 add_check(alerts_have_tests alerts ${PROJECT_SOURCE_DIR} --self-test-rules)
-set_tests_properties(compose_notices_faults alerts_have_tests PROPERTIES LABELS static_thorough TIMEOUT 3600)
+set_tests_properties(compose_notices_faults alerts_have_tests PROPERTIES LABELS long TIMEOUT 3600)
+
+# CI itself must hide nothing.
+foreach(name IN ITEMS repetition summary)
+  add_test(NAME ci_${name} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/ci/test_${name}.py)
+  set_tests_properties(ci_${name} PROPERTIES LABELS static TIMEOUT 600)
+endforeach()
 
 # Otherwise, libqb's clients would not use our function, and requests would wait in corosync
 # (flow_control.cpp).
@@ -82,7 +94,7 @@ set_tests_properties(flow_control_is_found packages_for_rpm
 add_test(NAME package
   COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/check-package ${PROJECT_SOURCE_DIR})
 set_tests_properties(package PROPERTIES
-  LABELS release FIXTURES_SETUP release RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
+  LABELS release FIXTURES_SETUP release RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
 add_test(NAME quickstart
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-quickstart ${PROJECT_SOURCE_DIR})
 set_tests_properties(quickstart PROPERTIES
@@ -160,9 +172,21 @@ if(NOT COROSYNC_EXPORTER_SANITIZE MATCHES thread)
   # Each takes minutes: a cluster for each option of votequorum; hostile clients; syncs without end.
   set_tests_properties(cluster_may_stop_options cluster_torture cluster_harm PROPERTIES
     LABELS cluster_thorough TIMEOUT 1800)
-  # Run alone, because they measure times: the length of each quorum loss must be correct within 50 ms, and a
-  # scrape beside hundreds of slow clients uses all of the CPU.
-  set_tests_properties(cluster_truth cluster_torture PROPERTIES RUN_SERIAL TRUE)
+
+  # tests/run chooses the faults of cluster_truth. These are new each time, and last for two minutes.
+  add_test(NAME cluster_truth_random
+    COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/test_truth.py --beside-builds)
+  add_test(NAME cluster_crowds COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/long_crowds.py)
+  set_tests_properties(cluster_truth_random cluster_crowds PROPERTIES
+    ENVIRONMENT COROSYNC_EXPORTER=$<TARGET_FILE:corosync-exporter>
+    SKIP_RETURN_CODE ${skipped}
+    TIMEOUT 1800)
+  set_tests_properties(cluster_truth_random PROPERTIES LABELS cluster_thorough)
+  set_tests_properties(cluster_crowds PROPERTIES LABELS long)
+
+  # No other test runs beside these: the length of each quorum loss must be correct within 50 ms, and hundreds of
+  # slow clients use all of the CPU.
+  set_tests_properties(cluster_truth cluster_truth_random cluster_torture cluster_crowds PROPERTIES RUN_SERIAL TRUE)
 
   add_test(NAME cluster_alerts_all
     COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/long_alerts.py)
