@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "exposition/family.h"
+#include "model/connect_block.h"
 #include "model/foretell.h"
 
 namespace corosync_exporter::exposition {
@@ -83,6 +84,13 @@ void add_exporter_history(const FamilySink& sink, const ClusterState& state) {
     errors.add(number(count), {{"call", failure.first}, {"error", failure.second}});
   }
   errors.give_to(sink);
+
+  if (const auto reason =
+          state.disconnected_by ? why_blocked(*state.disconnected_by) : std::nullopt) {
+    Family{"corosync_exporter_connect_blocked"}
+        .add(1, {{"reason", std::string{*reason}}})
+        .give_to(sink);
+  }
 
   Family cancelled{"corosync_exporter_calls_cancelled_total"};
   for (const auto& [call, count] : state.cancelled_calls) {

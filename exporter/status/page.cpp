@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "model/connect_block.h"
 #include "status/elements.h"
 #include "status/html.h"
 #include "status/shell.h"
@@ -148,8 +149,8 @@ std::string_view alert_for_verdict(const Status& status) {
     return status.waiting_for_all == true ? "CorosyncWaitingForAll" : "CorosyncQuorumLost";
   }
   if (!status.up) {
-    const bool refused = status.failure && status.failure->error == "CS_ERR_ACCESS";
-    return refused ? "CorosyncReadingFails" : status.silent ? "CorosyncHung" : "CorosyncDown";
+    const bool blocked = status.failure && why_blocked(*status.failure);
+    return blocked ? "CorosyncReadingFails" : status.silent ? "CorosyncHung" : "CorosyncDown";
   }
   return std::ranges::any_of(status.nodes, &NodeView::missing) ? "CorosyncMemberMissing" : "";
 }

@@ -29,6 +29,7 @@ class AccessTest(case.ClusterCase):
         wait_until(lambda: self._refusals(refused), 5, 'the refusal is counted')
 
         self.assert_unknown(refused.page())
+        self.assertEqual(refused.page().value('corosync_exporter_connect_blocked', reason='access'), 1)
         ready = refused.get('/-/ready')
         self.assertEqual(ready.status, 503)
         words, call = ready.body.splitlines()
@@ -41,6 +42,23 @@ class AccessTest(case.ClusterCase):
         page = self.assert_agrees(refused, GRANTED_SECONDS)
         self.assertLessEqual(self._refusals(refused), 2)
         self.assertEqual(page.value('corosync_exporter_connects_total'), 1)
+
+    def test_a_full_dev_shm_is_named_as_the_reason(self):
+        self.addCleanup(self.lab.run, 1, 'mount', '-o', 'remount,size=50%', '/dev/shm')
+        self.addCleanup(self.lab.run, 1, 'rm', '/dev/shm/filler')
+        self.assertIsNotNone(self.lab.run(1, 'mount', '-o', 'remount,size=32m', '/dev/shm'))
+        self.assertIsNone(self.lab.run(1, 'dd', 'if=/dev/zero', 'of=/dev/shm/filler', 'bs=1M', 'count=32'))
+        self._assert_blocked(self.start_exporter(1), 'shm_full')
+
+    def test_another_dev_shm_is_named_as_the_reason(self):
+        own_shm = 'unshare', '--mount', 'sh', '-c', 'mount -t tmpfs own /dev/shm && exec "$@"', 'sh'
+        self._assert_blocked(self.start_exporter(1, run_as=own_shm), 'shm_not_shared')
+
+    def _assert_blocked(self, blocked, reason):
+        wait_until(lambda: blocked.page().find('corosync_exporter_connect_blocked', reason=reason) == 1, 5,
+                   f'the reason is {reason}')
+        self.assert_unknown(blocked.page())
+        self.assertIn('runbook#corosyncreadingfails', blocked.get('/').body)
 
     def test_an_exporter_that_cannot_start_its_threads_exits_with_an_error(self):
         program = self._program_for_all()

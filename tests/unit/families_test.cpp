@@ -3,9 +3,11 @@
 
 #include <gtest/gtest.h>
 
+#include <cerrno>
 #include <ostream>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "exposition/renderer.h"
 #include "page_text.h"
@@ -51,6 +53,52 @@ Story two_of_three() {
       .read(VotesRead{votes})
       .read(three_named())
       .read(LocalNodeRead{id(1)});
+}
+
+// ---- Why the exporter cannot connect -----------------------------------------------------------
+
+std::vector<std::string> blocked_series(const Story& story) {
+  std::vector<std::string> found;
+  for (const auto& [series, value] : page(story).samples) {
+    if (series.starts_with("corosync_exporter_connect_blocked")) {
+      found.push_back(series);
+    }
+  }
+  return found;
+}
+
+TEST(ConnectBlockedTest, NamesTheFailuresThatDoNotShowThatCorosyncIsDown) {
+  struct Row {
+    std::string error;
+    int system_error;
+    std::string reason;
+  };
+  for (const Row& row : std::vector<Row>{{"CS_ERR_ACCESS", EACCES, "access"},
+                                         {"CS_ERR_NO_SPACE", ENOSPC, "shm_full"},
+                                         {"CS_ERR_NOT_EXIST", ENOENT, "shm_not_shared"},
+                                         {"CS_ERR_NO_MEMORY", ENOMEM, "memory"},
+                                         {"CS_ERR_LIBRARY", EMFILE, "descriptors"},
+                                         {"CS_ERR_LIBRARY", ENFILE, "descriptors"},
+                                         {"CS_ERR_VERSION", 0, "version"},
+                                         {"CS_ERR_LIBRARY", ECONNREFUSED, ""},
+                                         {"CS_ERR_NOT_EXIST", ECONNREFUSED, ""},
+                                         {"CS_ERR_TRY_AGAIN", EAGAIN, ""}}) {
+    Story story;
+    story.then(ConnectFailed{{.error = row.error, .system_error = row.system_error}});
+    std::vector<std::string> expected;
+    if (!row.reason.empty()) {
+      expected.push_back("corosync_exporter_connect_blocked{reason=\"" + row.reason + "\"}");
+    }
+    EXPECT_EQ(blocked_series(story), expected) << row.error << " " << row.system_error;
+  }
+}
+
+TEST(ConnectBlockedTest, EndsWithAConnectionAndWhenCorosyncEnds) {
+  Story story;
+  story.then(ConnectFailed{failure("quorum_model_initialize", "CS_ERR_NO_SPACE")});
+  ASSERT_EQ(blocked_series(story).size(), 1);
+  EXPECT_TRUE(blocked_series(Story{story}.connect()).empty());
+  EXPECT_TRUE(blocked_series(Story{story}.then(ConnectFailed{not_running()})).empty());
 }
 
 // ---- Which values are known --------------------------------------------------------------------

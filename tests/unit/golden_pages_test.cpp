@@ -42,6 +42,11 @@ Self serving_as_configured() {
   return self;
 }
 
+Story shm_full() {
+  return quorate().disconnect().wait(250ms).then(
+      ConnectFailed{failure("quorum_model_initialize", "CS_ERR_NO_SPACE")});
+}
+
 // The real families of the process, with fixed values.
 std::vector<prometheus::MetricFamily> process() {
   auto families = process_families();
@@ -85,6 +90,7 @@ INSTANTIATE_TEST_SUITE_P(
                       GoldenCase{"stale", stale(), serving(18750ms)},
                       GoldenCase{"busy", busy(20s), serving()},
                       GoldenCase{"disconnected", disconnected(), serving()},
+                      GoldenCase{"shm_full", shm_full(), serving()},
                       GoldenCase{"failed_reading", failed_reading(), serving()},
                       GoldenCase{"hostile_names", hostile_names(), serving()}),
     [](const auto& row) { return row.param.name; });
