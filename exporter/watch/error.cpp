@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "watch/error.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <array>
 #include <system_error>
@@ -56,6 +58,14 @@ std::string detail_of(int system_error) {
   return system_error == 0 ? std::string{} : std::generic_category().message(system_error);
 }
 
+// libqb's sockets are files if this file exists. A corosync that is down then gives ENOENT, which
+// otherwise means that it runs with another /dev/shm.
+int as_with_abstract_sockets(int system_error) {
+  const bool has_no_socket =
+      system_error == ENOENT && access("/etc/libqb/force-filesystem-sockets", F_OK) == 0;
+  return has_no_socket ? ECONNREFUSED : system_error;
+}
+
 }  // namespace
 
 std::string error_name(cs_error_t code) {
@@ -74,7 +84,7 @@ CorosyncError::CorosyncError(std::string_view call, cs_error_t code, int system_
       failure_{.call = std::string{call},
                .error = error_name(code),
                .detail = detail_of(system_error),
-               .system_error = system_error} {}
+               .system_error = as_with_abstract_sockets(system_error)} {}
 
 CorosyncError::CorosyncError(std::string_view call, cs_error_t code, std::string detail)
     : CorosyncError{call, code} {

@@ -54,6 +54,16 @@ class AccessTest(case.ClusterCase):
         own_shm = 'unshare', '--mount', 'sh', '-c', 'mount -t tmpfs own /dev/shm && exec "$@"', 'sh'
         self._assert_blocked(self.start_exporter(1, run_as=own_shm), 'shm_not_shared')
 
+    def test_a_missing_socket_file_means_that_corosync_is_down(self):
+        etc = self.work / 'etc'
+        (etc / 'libqb').mkdir(parents=True)
+        (etc / 'libqb' / 'force-filesystem-sockets').touch()
+        started = self.start_exporter(
+            1, run_as=('unshare', '--mount', 'sh', '-c', 'mount --bind "$0" /etc && exec "$@"', etc))
+        wait_until(lambda: started.page().total('corosync_exporter_connect_errors_total', error='CS_ERR_NOT_EXIST'),
+                   5, 'the failure is counted')
+        self.assertNotIn('corosync_exporter_connect_blocked', started.page().families())
+
     def _assert_blocked(self, blocked, reason):
         wait_until(lambda: blocked.page().find('corosync_exporter_connect_blocked', reason=reason) == 1, 5,
                    f'the reason is {reason}')
