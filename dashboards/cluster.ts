@@ -92,7 +92,7 @@ function answers(builder: dashboard.DashboardBuilder): void {
       .mappings(mapping(words.nodeState))
       .thresholds(thresholds(colours.silent))
       .dataLinks([new dashboard.DashboardLinkBuilder('Status page of the node')
-        .url('http://${__field.labels.instance}/').targetBlank(true)])
+        .url('http://${__field.labels.instance:raw}/').targetBlank(true)])
       .noValue('Unknown: no exporter'));
 }
 
@@ -164,8 +164,8 @@ function members(builder: dashboard.DashboardBuilder): void {
       .mappings(mapping(words.member)))
     .withPanel(p.tiles({
       title: 'Nodes that may stop',
-      description: 'Whether the other members keep quorum if this node stops now. Normal: every node may stop. If a node is missing here, the answer is unknown, for example because a quorum device would decide.',
-    }, { width: 24, height: 4 }, p.now(ask.by('min', each('corosync_quorate_without_node'), 'node'), '{{node}}'))
+      description: 'Whether the other members keep quorum if this node stops now. Normal: every node may stop. With a quorum device, a yes may rely on qnetd. If a node is missing here, at least one exporter does not know the answer; its status page says why.',
+    }, { width: 24, height: 4 }, p.now(ask.mayStop(), '{{node}}'))
       .mappings(mapping(words.mayStop))
       .thresholds(thresholds(colours.silent))
       .noValue('Unknown'))

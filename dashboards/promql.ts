@@ -144,6 +144,15 @@ export class Questions {
     return `(clamp_min(${ofQuorate}, 0) or ${this.by('max', this.of(all))})`;
   }
 
+  // Whether each node may stop. One no is enough. A yes must come from every exporter that reports quorum, because one
+  // that does not know the answer has no series.
+  mayStop(): string {
+    const answers = this.of(this.series('corosync_quorate_without_node'));
+    const asked = this.by('count', this.of(`(${this.series('corosync_quorate')} == 1)`));
+    const allSayYes = `${this.by('sum', answers, 'node')} == on (${this.#identity}) group_left () ${asked}`;
+    return `${this.by('min', answers, 'node')} == 0 or (${allSayYes}) * 0 + 1`;
+  }
+
   ofQuorate(vector: string): string {
     return `(${vector} and on (job, instance) ${this.series('corosync_quorate')} == 1)`;
   }

@@ -129,6 +129,11 @@ class DashboardsCase(case.ClusterCase):
         self.assertEqual(nodes[0], nodes[1], 'the result must not depend on the label')
         return nodes[0]
 
+    def _expect_may_stop(self, answers):
+        wait_until(lambda: {labels['node']: value for labels, value
+                            in self._now('Nodes that may stop', 'A', cluster='lab')} == answers,
+                   case.POLL_SECONDS + SCRAPED_SECONDS, f'the panel shows {answers}', pause=0.5)
+
     def _expect(self, missing, verdict, spare, state, seconds=0):
         """Waits until the first panels show these values, for both clusters and for each of them."""
         words = {'Split brain': 5, 'No quorum': 4, 'Unknown': 3, 'At risk': 2, 'Check': 1, 'Fine': 0}
@@ -163,6 +168,7 @@ class DashboardsTest(DashboardsCase):
         self._start()
         wait_until(lambda: self._silent_nodes() == set(), 15, 'Prometheus scrapes all nodes')
         self._expect(missing=set(), verdict=1, spare=1, state='Fine')
+        self._expect_may_stop({'node1': 1, 'node2': 1, 'node3': 1})
 
         self.lab.cut(3, 1)
         self._expect(missing=set(), verdict=1, spare=1, state='Check')
@@ -172,6 +178,7 @@ class DashboardsTest(DashboardsCase):
         self.lab.kill(3)
         self._expect(missing={'node3'}, verdict=1, spare=0, state='At risk')
         self.assertEqual(self._silent_nodes(), {3})
+        self._expect_may_stop({'node1': 0, 'node2': 0})
 
         self.lab.kill(2)
         self._expect(missing={'node2', 'node3'}, verdict=0, spare=-1, state='No quorum')
