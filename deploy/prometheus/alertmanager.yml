@@ -59,6 +59,11 @@ inhibit_rules:
       - alertname=~"CorosyncQuorumAtRisk|CorosyncMemberMissing|CorosyncLinkDown|CorosyncLastLink|CorosyncExpectedVotesDiffer|CorosyncConfigVersionsDiffer|CorosyncConfigsDiffer"
     equal: [job, cluster]
 
+  # During a sync, the exporters leave corosync alone, so their readings get old.
+  - source_matchers: ['alertname="CorosyncSyncStuck"', 'cluster!=""']
+    target_matchers: ['alertname="CorosyncReadingFails"', 'source!=""']
+    equal: [job, cluster]
+
   # In the source, `node` is the node itself; in the targets, it is the missing node.
   - source_matchers: ['alertname=~"CorosyncDown|CorosyncHung|CorosyncQuorumLost"', 'cluster!=""', 'node!=""']
     target_matchers:

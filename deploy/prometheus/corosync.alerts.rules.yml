@@ -37,27 +37,37 @@ groups:
       # No exporter of the cluster reports a running corosync, and at least one does not answer, so no other
       # alert can detect a loss of quorum. If CorosyncClusterQuorumLost fires already, it is enough. A cluster
       # with a single exporter gets only the warning above, because its node may be stopped on purpose.
+      #
+      # If no exporter answers, the network that carries corosync may have failed, too, and watchdogs reset the
+      # nodes after a minute. So the first part reads `up` itself, and does not wait for other groups. If some
+      # answer, corosync must have been down for five minutes, including the `for`.
       - alert: CorosyncExporterDown
         expr: |
           (
-            cluster:corosync_exporter_up:sum{cluster!=""} == 0
+            group by (job, cluster) (instance:corosync_exporter:up{cluster!=""} and on (job, instance) up == 0)
             and
             cluster:corosync_exporter:count > 1
+            unless on (job, cluster) (instance:corosync_exporter:up and on (job, instance) up == 1)
             or
             cluster:corosync_exporter_up:sum{cluster!=""} < cluster:corosync_exporter:count
-            and
-            cluster:corosync_up:sum == 0
+            unless
+            cluster:corosync_up:sum > 0
             and on (job, cluster)
-            instance:corosync_node:info{node_id!=""}
+            (
+              max_over_time(cluster:corosync_up:sum[225s]) == 0
+              and on (job, cluster) instance:corosync_node:info{node_id!=""}
+              or on (job, cluster)
+              ALERTS{alertname="CorosyncExporterDown", severity="critical", alertstate="firing"}
+            )
           )
           unless on (job, cluster)
           ALERTS{alertname="CorosyncClusterQuorumLost", alertstate="firing"}
-        for: 5m
+        for: 75s
         labels:
           severity: critical
         annotations:
           summary: No exporter of the cluster reports a running corosync, and not all answer.
-          description: "For five minutes, no exporter of cluster {{ $labels.cluster }} has reported a running corosync. Some or all do not answer."
+          description: "No exporter of cluster {{ $labels.cluster }} reports a running corosync. Some or all do not answer."
           runbook_url: http://{{ with query (printf "instance:corosync_cluster:info{cluster=%q} or on () instance:corosync_cluster:info" $labels.cluster) }}{{ . | sortByLabel "instance" | first | label "instance" }}{{ else }}NODE:10056{{ end }}/runbook#corosyncexporterdown
 
       # A node that was stopped on purpose looks the same, so this is only a warning. If it costs the cluster
@@ -129,7 +139,14 @@ groups:
           severity: warning
         annotations:
           summary: The exporter cannot read some values from corosync, so alerts on them cannot fire.
-          description: "{{ if $labels.source }}The exporter on {{ $labels.instance }} cannot read from {{ $labels.source }}.{{ else }}Corosync refuses the exporter on {{ $labels.instance }}.{{ end }} Its log says why."
+          description: >-
+            {{ if $labels.source }}The exporter on {{ $labels.instance }} cannot read from {{ $labels.source }}.
+            {{- else if eq $labels.reason "shm_full" }}/dev/shm is full on {{ $labels.instance }}, so the exporter cannot connect to corosync.
+            {{- else if eq $labels.reason "shm_not_shared" }}The exporter on {{ $labels.instance }} has another /dev/shm than corosync.
+            {{- else if eq $labels.reason "memory" }}The exporter on {{ $labels.instance }} lacks the memory to connect to corosync.
+            {{- else if eq $labels.reason "descriptors" }}The exporter on {{ $labels.instance }} or its corosync has no file descriptors left.
+            {{- else if eq $labels.reason "version" }}Corosync on {{ $labels.instance }} is too old for the exporter.
+            {{- else }}Corosync refuses the exporter on {{ $labels.instance }}.{{ end }} Its log says why.
           runbook_url: http://{{ $labels.instance }}/runbook#corosyncreadingfails
 
       # For example, a new certificate and key do not match.
@@ -203,21 +220,26 @@ groups:
           )
           * on (job, instance) group_left (cluster, node_id, node) instance:corosync_node:info
 
-      # Exporters to which corosync has refused access within the last three minutes. They try again every 30 s.
-      # That corosync is running, so it does not count as down. If it did, that alert would explain why its
-      # node is missing, and nobody would be notified when corosync ends there.
+      # Exporters that cannot connect for a reason that does not show that corosync is down: it has refused access,
+      # or space, memory or descriptors are lacking. The label `reason` names it. An older exporter has only the
+      # counter of errors, and tries again every 30 s.
+      # That corosync does not count as down. If it did, that alert would explain why its node is missing, and
+      # nobody would be notified when corosync ends there.
       - record: instance:corosync_access:refused
         expr: |
-          group by (job, instance) (
-            (
-              changes(corosync_exporter_connect_errors_total{error="CS_ERR_ACCESS"}[3m]) > 0
-              or
-              corosync_exporter_connect_errors_total{error="CS_ERR_ACCESS"}
-              unless
-              corosync_exporter_connect_errors_total{error="CS_ERR_ACCESS"}
-              == corosync_exporter_connect_errors_total{error="CS_ERR_ACCESS"} offset 3m
+          (
+            group by (job, instance, reason) (corosync_exporter_connect_blocked == 1)
+            or on (job, instance)
+            group by (job, instance) (
+              (
+                changes(corosync_exporter_connect_errors_total{error=~"CS_ERR_(ACCESS|NO_SPACE|NO_MEMORY)"}[3m]) > 0
+                or
+                corosync_exporter_connect_errors_total{error=~"CS_ERR_(ACCESS|NO_SPACE|NO_MEMORY)"}
+                unless
+                corosync_exporter_connect_errors_total == corosync_exporter_connect_errors_total offset 3m
+              )
+              and on (job, instance) corosync_up == 0
             )
-            and on (job, instance) corosync_up == 0
           )
           * on (job, instance) group_left (cluster) instance:corosync_node:info
 
@@ -579,7 +601,7 @@ groups:
           severity: warning
         annotations:
           summary: Corosync could not apply the new corosync.conf, and may not start with it.
-          description: "Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} could not apply all of corosync.conf when it last reloaded it. Its log says why."
+          description: "Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} reported an error when it last reloaded corosync.conf. Its log says why."
           runbook_url: http://{{ $labels.instance }}/runbook#corosyncreloadfailed
 
       - alert: CorosyncConfigVersionsDiffer
@@ -650,6 +672,58 @@ groups:
 
   - name: corosync-membership
     rules:
+      # The rings that totem has formed, minus those that corosync has announced. Only its growth matters: a sync
+      # that has not ended yet, or that another ring has replaced. It dips for a moment after each ring, because
+      # the exporter reads totem's counter later.
+      - record: instance:corosync_unannounced_rings:count
+        expr: |
+          max by (job, instance) (corosync_totem_phase_entries_total{phase="operational"})
+          -
+          max by (job, instance) (corosync_membership_changes_total)
+
+      # Nodes on which totem has formed a ring that was never announced, while the announced members are not the
+      # nodes that knet reaches. The rule remembers that ring through its own last result.
+      - record: instance:corosync_members:outdated
+        expr: |
+          group by (job, instance) (corosync_node_reachable != corosync_node_member)
+          and
+          (
+            instance:corosync_unannounced_rings:count
+            > max_over_time(instance:corosync_unannounced_rings:count[2m] offset 1m)
+            unless on (job, instance) resets(corosync_membership_changes_total[4m]) > 0
+            or
+            last_over_time(instance:corosync_members:outdated[90s])
+            and on (job, instance) changes(corosync_ring_sequence[1m]) == 0
+          )
+
+      # corosync_sync_in_progress shows only the last step of a sync, which waits for a quorum device. Before that
+      # step, corosync announces nothing, and still reports the old ring. So two other signs count, too: the rule
+      # above, and that totem forms one ring after the other while the announced one stays the same.
+      - alert: CorosyncSyncStuck
+        expr: |
+          count by (job, cluster) (
+            instance:corosync_cluster:info
+            and on (job, instance)
+            (
+              corosync_sync_in_progress == 1
+              or
+              instance:corosync_members:outdated
+              or
+              changes(corosync_totem_phase_entries_total{phase="operational"}[2m]) > 0
+              and on (job, instance) changes(corosync_ring_sequence[2m]) == 0
+              and on (job, instance) corosync_up == 1
+            )
+          )
+        # Four times the default sync_timeout of a quorum device.
+        for: 2m
+        keep_firing_for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: Corosync cannot finish a change of the membership. Its clients wait, and the reported quorum is out of date.
+          description: "Cluster {{ $labels.cluster }} has been in a membership sync for two minutes. Nodes that wait: {{ $value }}."
+          runbook_url: http://{{ with query (printf "instance:corosync_cluster:info{cluster=%q} or on () instance:corosync_cluster:info" $labels.cluster) }}{{ . | sortByLabel "instance" | first | label "instance" }}{{ else }}NODE:10056{{ end }}/runbook#corosyncsyncstuck
+
       # This uses the view of nodes with quorum, or of all nodes if there is no quorum provider, because a
       # node that is cut off counts all others as missing. The `for` is a minute longer than those of
       # CorosyncDown and CorosyncQuorumLost: if one of these already explains why the node is missing, it

@@ -87,7 +87,7 @@ tests:
       - series: up{job="corosync", instance="d:1", cluster="west"}
         values: 1x20
     promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing", severity="critical"}', eval_time: 4m}
+      - {expr: 'ALERTS{alertstate="firing", severity="critical"}', eval_time: 1m}
       - expr: ALERTS{alertstate="firing", severity="critical"}
         eval_time: 10m
         exp_samples:

@@ -855,7 +855,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
               summary: Corosync could not apply the new corosync.conf, and may not start with it.
-              description: "Corosync on a:1 of cluster east could not apply all of corosync.conf when it last reloaded it. Its log says why."
+              description: "Corosync on a:1 of cluster east reported an error when it last reloaded corosync.conf. Its log says why."
               runbook_url: http://a:1/runbook#corosyncreloadfailed
 
   # c is the only node of its cluster, so there is no other node to compare it with.

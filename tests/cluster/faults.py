@@ -181,6 +181,15 @@ def _restart_exporter_3_as_nobody(cluster):
         'setpriv', f'--reuid={NOBODY}', f'--regid={NOBODY}', '--clear-groups'))
 
 
+def _fill_shm_and_restart_all_exporters(cluster):
+    for node in cluster.lab.nodes:
+        cluster.exporters[node].kill()
+        cluster.lab.run(node, 'mount', '-o', 'remount,size=64m', '/dev/shm')
+        time.sleep(1)  # corosync removes the files of the exporter's connections
+        cluster.lab.run(node, 'dd', 'if=/dev/zero', 'of=/dev/shm/filler', 'bs=1M', 'count=64')
+        cluster.start_exporter(node)
+
+
 def _install_a_quorum_device(cluster):
     cluster.device = qdevice.Qdevice(cluster.lab, cluster.work)
     cluster.cleanup.callback(cluster.device.stop)
@@ -248,6 +257,17 @@ def _narrow_link_1_from_1_to_2(cluster):
     cluster.lab.narrow(2, 1, link=1)
 
 
+def _restart_3_while_2_gets_no_long_packets(cluster):
+    cluster.lab.stop(3)
+    # The token and the messages that form a ring are shorter, the first message of the sync is longer.
+    cluster.lab.run(2, 'iptables', '-A', 'INPUT', '-i', 'link0', '-m', 'length', '--length', '400:', '-j', 'DROP')
+    cluster.lab.start(3)
+
+
+def _deafen_1_and_3(cluster):
+    cluster.lab.deafen(1, 3)
+
+
 def _reboot_one_after_the_other(cluster):
     for node in cluster.lab.nodes:
         cluster.shut_down(node)
@@ -283,6 +303,14 @@ ONE_OF_TWO_LINKS_CUT = Fault(
     'one of two links of a node is cut', _cut_link_1_of_3,
     warning('CorosyncLastLink', 60), quiet=warning('CorosyncLinkDown', 60), links=2)
 
+STUCK_SYNC = Fault(
+    'a node joins while long packets to another one get lost', _restart_3_while_2_gets_no_long_packets,
+    critical('CorosyncSyncStuck', 120) | critical('CorosyncQuorumLost', 120))
+
+ENDLESS_SYNCS = Fault(
+    'two of three nodes do not hear each other', _deafen_1_and_3,
+    critical('CorosyncQuorumLost', 30) | critical('CorosyncSyncStuck', 120))
+
 ALL = [
     ALL_APART,
     MAJORITY_LOST,
@@ -314,6 +342,8 @@ ALL = [
                           | warning('CorosyncMembershipFlapping', 0)),
           over=frozenset(critical('CorosyncClusterQuorumLost', 0)), rings=3,
           goals=critical('CorosyncClusterQuorumLost', 45)),
+    STUCK_SYNC,
+    ENDLESS_SYNCS,
     QUORUM_LOST_BRIEFLY,
     Fault('one of three machines loses power', _switch_off_3,
           warning('CorosyncMemberMissing', 180) | warning('CorosyncQuorumAtRisk', 120),
@@ -343,6 +373,8 @@ ALL = [
     Fault('the exporter is killed on a node', _kill_exporter_3,
           warning('CorosyncExporterDown', 300)),
     Fault('corosync refuses the exporter of a node', _restart_exporter_3_as_nobody,
+          warning('CorosyncReadingFails', 300)),
+    Fault('/dev/shm is full on all nodes when the exporters restart', _fill_shm_and_restart_all_exporters,
           warning('CorosyncReadingFails', 300)),
     Fault('the quorum device of two nodes loses its server', _kill_the_quorum_devices_server,
           warning('CorosyncQuorumAtRisk', 120) | warning('CorosyncQdeviceNotVoting', 300),
