@@ -27,7 +27,9 @@ target_link_libraries(system PUBLIC base PkgConfig::QB)
 add_library(model STATIC
   model/apply.cpp
   model/cluster_state.cpp
+  model/device_vote.cpp
   model/facts.cpp
+  model/forced_quorum.cpp
   model/foretell.cpp
   model/qnetd_host.cpp
   model/running_configuration.cpp
@@ -96,6 +98,8 @@ add_library(status STATIC
   status/elements.cpp
   status/html.cpp
   status/json.cpp
+  status/may_stop.cpp
+  status/may_stop_json.cpp
   status/page.cpp
   status/runbook.cpp
   status/status.cpp

@@ -237,10 +237,11 @@ inline constexpr auto cluster_table = std::to_array<Description>({
      .unit = "0/1",
      .lifetime = Lifetime::reading,
      .help = "Whether the other members stay quorate if this member stops now.",
-     .more = "Calculated by votequorum's rules: votes, `two_node`, `auto_tie_breaker` and "
-             "`last_man_standing`. With `allow_downscale`, it is about a crash of the node. Absent "
-             "while not quorate, and if the answer is unknown, for example because a quorum device "
-             "would decide, or another member is not reachable.",
+     .more =
+         "Calculated by votequorum's rules: votes, `two_node`, `auto_tie_breaker` and "
+         "`last_man_standing`. With `allow_downscale`, it is about a crash of the node. With a "
+         "quorum device, a 1 may rely on qnetd. Absent while not quorate, and if the answer is "
+         "[unknown](api.md#may-a-node-stop), for example because another member is not reachable.",
      .source = "the votes, the flags and cmap `quorum.auto_tie_breaker_node`"},
     {.name = "corosync_membership_changes_total",
      .unit = "changes",
@@ -364,7 +365,8 @@ inline constexpr auto votes_table = std::to_array<Description>({
      .labels = "node_id node",
      .unit = "0/1",
      .lifetime = Lifetime::reading,
-     .help = "Whether the member's quorum device casts its vote.",
+     .help = "Whether the member's quorum device casts its vote. With the algorithm lms and "
+             "wait_for_all, the vote proves nothing: it stays after qnetd is lost.",
      .source = "`votequorum_getinfo` of the node"},
     {.name = "corosync_qdevice_master_wins",
      .labels = "node_id node",

@@ -98,14 +98,6 @@ std::uint32_t required_on_the_way(const Partition& partition, bool scales_down) 
              : partition.required;
 }
 
-// Whether the quorum device may give quorum to a remaining node. Its decision cannot be foretold.
-// But if it does not vote now, as when its server is down, nobody should rely on it.
-bool may_decide(const Partition::Device& device, const Remaining& rest, std::uint32_t votes,
-                std::uint32_t required) {
-  return std::ranges::any_of(device.voting_on, [&](NodeId id) { return rest.contains(id); }) &&
-         (device.master_wins || votes + device.votes >= required);
-}
-
 struct Decision {
   Outlook outlook;
   Cause cause;
@@ -143,6 +135,50 @@ Decision decide(const Partition& partition, const Demand& demand,
   return {breaks_tie(partition.rules->tie_breaker, partition.members, rest) ? Outlook::quorate
                                                                             : Outlook::lost,
           Cause::tie_breaker};
+}
+
+// Whether the quorum device makes up for the votes that the remaining nodes lack.
+// REQUIRES: there is a device.
+Decision with_device_vote(const Partition& partition, const Demand& demand,
+                          const std::vector<NodeId>& stopping, Stop how) {
+  const Partition::Device& device = *partition.device;
+  const Remaining rest{partition.members, stopping};
+  const auto voting = static_cast<std::uint64_t>(
+      std::ranges::count_if(device.voting_on, [&](NodeId id) { return rest.contains(id); }));
+  const bool is_enough = rest.votes() + device.votes >= demand.required;
+  // If it does not vote now, as when its server is down, nobody should rely on it.
+  if (voting == 0 || (!is_enough && !device.master_wins)) {
+    return {Outlook::lost, Cause::votes};
+  }
+  if (!device.rules) {
+    return {Outlook::unknown, Cause::not_read};
+  }
+  if (std::ranges::find(stopping, device.rules->qnetd_node) != stopping.end()) {
+    return {Outlook::lost, Cause::qnetd_stops};
+  }
+  if (voting < rest.count()) {
+    return {Outlook::unknown, Cause::vote_missing};
+  }
+  // A reload can add a device beside these options, but votequorum then ignores its next votes.
+  const bool is_disabled = partition.two_node || partition.last_man_standing ||
+                           partition.auto_tie_breaker || partition.allow_downscale;
+  switch (vote_for(*device.rules, rest.count(), how == Stop::crash)) {
+    case DeviceVote::given:
+      // master_wins is a setting of each node, and may give quorum to only some of them.
+      if (is_enough && !is_disabled) {
+        return {Outlook::quorate, Cause::device};
+      }
+      break;
+    case DeviceVote::refused:
+      return {Outlook::lost, Cause::votes};
+    case DeviceVote::unproven:
+      return {Outlook::unknown, Cause::vote_unproven};
+    case DeviceVote::contested:
+      return {Outlook::unknown, Cause::vote_contested};
+    case DeviceVote::uncertain:
+      break;
+  }
+  return {Outlook::unknown, Cause::vote_uncertain};
 }
 
 // The outlook if the membership is still true.
@@ -196,9 +232,9 @@ Foretold by_the_rules(const Partition& partition, const std::vector<NodeId>& sto
       votes >= majority_of(std::min<std::uint64_t>(partition.expected, partition.members.size()))) {
     return found(Outlook::unknown, Cause::allow_downscale);
   }
-  if (decision.outlook == Outlook::lost && device &&
-      may_decide(*device, rest, votes, demand.required)) {
-    return found(Outlook::unknown, Cause::device);
+  if (decision.outlook == Outlook::lost && device) {
+    const Decision helped = with_device_vote(partition, demand, stopping, how);
+    return found(helped.outlook, helped.cause);
   }
   return found(decision.outlook, decision.cause);
 }
@@ -207,7 +243,11 @@ std::optional<Cause> doubt_about(const Partition& partition, const Remaining& re
   if (partition.is_busy) {
     return Cause::busy;
   }
-  if (std::ranges::any_of(partition.unreachable, [&](NodeId id) { return rest.contains(id); })) {
+  const auto remains = [&](NodeId id) { return rest.contains(id); };
+  if (std::ranges::any_of(partition.unlisted, remains)) {
+    return Cause::unknown_member;
+  }
+  if (std::ranges::any_of(partition.unreachable, remains)) {
     return Cause::unreachable;
   }
   return std::nullopt;
@@ -241,9 +281,38 @@ bool has_nameless_member(const View& view) {
   });
 }
 
-// Empty if a name is unknown, but may belong to a member.
+std::string label_of(const View& view, NodeId id) {
+  const auto known = view.state().nodes.find(id);
+  return known != view.state().nodes.end() && known->second.name ? *known->second.name
+                                                                 : to_string(id);
+}
+
+// Corosync exits when it joins nodes with a higher version, unless it has none (exec/cmap.c).
+std::vector<std::string> outdated_among(const View& view, const std::vector<NodeId>& stopping) {
+  const auto version_of = [&](NodeId id) {
+    const auto known = view.state().nodes.find(id);
+    return known != view.state().nodes.end() ? known->second.version.value_or(0) : 0;
+  };
+  std::uint64_t highest = 0;
+  for (const NodeId id : view.membership()->members) {
+    highest = std::max(highest, version_of(id));
+  }
+  std::vector<std::string> names;
+  for (const NodeId id : stopping) {
+    if (version_of(id) != 0 && version_of(id) < highest) {
+      names.push_back(label_of(view, id));
+    }
+  }
+  return names;
+}
+
+}  // namespace
+
 std::optional<std::vector<NodeId>> members_named(const View& view,
                                                  const std::vector<std::string>& names) {
+  if (!view.is_up()) {
+    return std::nullopt;
+  }
   std::vector<NodeId> ids;
   for (const std::string& name : names) {
     const auto found = find_members(view, name);
@@ -265,7 +334,17 @@ std::optional<std::vector<NodeId>> members_named(const View& view,
   return ids;
 }
 
-}  // namespace
+std::vector<NodeId> unlisted_members(const View& view) {
+  std::vector<NodeId> unlisted;
+  bool has_node_list = false;
+  for (const auto& [id, node] : view.state().nodes) {
+    has_node_list |= node.configured;
+    if (!node.configured && view.member(id) == true) {
+      unlisted.push_back(id);
+    }
+  }
+  return has_node_list ? unlisted : std::vector<NodeId>{};
+}
 
 Foretold foretell(const Partition& partition, const std::vector<NodeId>& stopping, Stop how) {
   Foretold foretold = by_the_rules(partition, stopping, how);
@@ -291,6 +370,9 @@ std::variant<Partition, Cause> partition_of(const View& view) {
     return Cause::forming;
   }
   const Votes* const votes = view.votes();
+  if (!view.state().info) {
+    return Cause::not_read;  // the node list, which may lack a member
+  }
   // After a restart of corosync with another node id, the old one remains until cfg is read again.
   if (votes == nullptr || !view.local_node() || view.member(*view.local_node()) != true) {
     return Cause::not_read;
@@ -303,6 +385,7 @@ std::variant<Partition, Cause> partition_of(const View& view) {
       .auto_tie_breaker = votes->auto_tie_breaker,
       .allow_downscale = votes->allow_downscale,
       .rules = view.quorum_rules(),
+      .unlisted = unlisted_members(view),
       .is_busy = was_interrupted(view, Source::votequorum) || was_interrupted(view, Source::cfg)};
   Partition::Device device{.votes = votes->qdevice.value_or(0),
                            .cast = view.device_cast().value_or(0)};
@@ -324,13 +407,14 @@ std::variant<Partition, Cause> partition_of(const View& view) {
     return Cause::not_read;  // the votes are from before the last change of the membership
   }
   if (!device.voting_on.empty()) {
+    device.rules = device_rules(view);
     partition.device = std::move(device);
   }
   return partition;
 }
 
 Foretold foretell(const View& view, const std::vector<std::string>& names, Stop how) {
-  const auto stopping = view.is_up() ? members_named(view, names) : std::vector<NodeId>{};
+  const auto stopping = members_named(view, names);
   const auto partition = partition_of(view);
   if (const auto* const why_not = std::get_if<Cause>(&partition)) {
     return {.outlook = Outlook::unknown, .cause = *why_not};
@@ -350,19 +434,30 @@ Concerns concerns_about(const View& view, const std::vector<std::string>& names,
   if (const auto changed = view.state().membership.last_change; changed && now - *changed < young) {
     concerns.membership_age = now - *changed;
   }
+  const RunningConfiguration* const running = view.running_configuration();
+  concerns.reload_failed = running != nullptr && running->last_reload_succeeded == false;
+  concerns.refusal = view.refusal_at_start();
   const auto stopping = members_named(view, names);
-  if (!stopping || view.membership()->members.size() < stopping->size() + 2) {
+  if (!stopping) {
+    return concerns;
+  }
+  concerns.outdated = outdated_among(view, *stopping);
+  if (view.membership()->members.size() < stopping->size() + 2) {
     return concerns;  // a node that remains alone needs no links
   }
   for (const auto& [id, links] : view.reachability()) {
     if (view.last_link_to(id) && view.member(id) == true &&
         std::ranges::find(*stopping, id) == stopping->end()) {
-      const auto known = view.state().nodes.find(id);
-      const bool has_name = known != view.state().nodes.end() && known->second.name;
-      concerns.on_last_link.push_back(has_name ? *known->second.name : to_string(id));
+      concerns.on_last_link.push_back(label_of(view, id));
     }
   }
   return concerns;
+}
+
+Answer answer_about(const View& view, const std::vector<std::string>& names, SteadyTime now) {
+  return {.foretold = foretell(view, names, Stop::clean),
+          .concerns = concerns_about(view, names, now),
+          .stopping = members_named(view, names)};
 }
 
 }  // namespace corosync_exporter::model

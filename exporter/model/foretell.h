@@ -5,8 +5,8 @@
 // votes is not enough: a tie breaker may keep quorum with fewer votes, and two_node,
 // last_man_standing and allow_downscale change the required votes when nodes leave.
 //
-// The answer is never a guess. If it depends on something that is not known here, such as the
-// decision of a quorum device, it is `unknown`.
+// The answer is never a guess. If it depends on something that is not known here, it is `unknown`.
+// device_vote.h says when the vote of a quorum device is known.
 //
 // Pure functions on plain values.
 #pragma once
@@ -19,7 +19,9 @@
 #include <variant>
 #include <vector>
 
+#include "model/device_vote.h"
 #include "model/facts.h"
+#include "model/running_configuration.h"
 #include "model/view.h"
 
 namespace corosync_exporter::model {
@@ -40,9 +42,13 @@ struct Partition {
     std::uint32_t votes = 0;
     std::uint32_t cast = 0;  // here, now
     bool master_wins = false;
-    std::vector<NodeId> voting_on{};  // the members on which it casts its votes now
+    std::vector<NodeId> voting_on{};     // the members on which it casts its votes now
+    std::optional<DeviceRules> rules{};  // empty if they could not be read
   };
   std::optional<Device> device{};
+  // Members that are not in this node's node list. It cannot send to them, so the ring may hold
+  // only through a node that stops.
+  std::vector<NodeId> unlisted{};
   // Signs that the membership may be old. Corosync drops a dead node only after the token and
   // consensus timeouts, which may be a minute.
   std::vector<NodeId> unreachable{};  // members to which no link is up
@@ -56,14 +62,20 @@ enum class Cause {
   votes,
   tie_breaker,
   nobody_left,
+  device,       // the quorum device will give the missing votes; only with `Outlook::quorate`
+  qnetd_stops,  // its votes are needed, but its server runs on a node that stops
   // The following ones lead to `Outlook::unknown`:
-  not_connected,      // or corosync is silent
-  no_quorum,          // this node is not quorate, or there is no quorum provider
-  forming,            // a new membership is forming
-  not_read,           // the votes of this membership are not known yet
-  busy,               // corosync did not answer the last reading, so it may hang
-  unreachable,        // a member that would remain may be gone already
-  device,             // the quorum device will decide again
+  not_connected,   // or corosync is silent
+  no_quorum,       // this node is not quorate, or there is no quorum provider
+  forming,         // a new membership is forming
+  not_read,        // the votes of this membership are not known yet
+  busy,            // corosync did not answer the last reading, so it may hang
+  unreachable,     // a member that would remain may be gone already
+  unknown_member,  // a member that would remain is not in the node list
+  vote_missing,    // the quorum device votes on only some of the remaining nodes
+  vote_unproven,   // these three as in DeviceVote
+  vote_contested,
+  vote_uncertain,
   last_man_standing,  // its window may end at any moment, which lowers the required votes
   allow_downscale,    // it changes expected and required votes each time a node leaves
   several,            // it depends on the order in which the nodes stop
@@ -91,23 +103,45 @@ class NoSuchMember : public std::runtime_error {
 // The partition of this node, or the reason why no answer is possible now.
 [[nodiscard]] std::variant<Partition, Cause> partition_of(const View& view);
 
+// The members with these names, or ids in decimal. A name stands for all members that have it. No
+// names stand for this node. Throws NoSuchMember if there is no such member, but the result is
+// empty while the members or their names are unknown.
+[[nodiscard]] std::optional<std::vector<NodeId>> members_named(
+    const View& view, const std::vector<std::string>& names);
+
+// The members that this node's node list lacks. None if there is no node list.
+[[nodiscard]] std::vector<NodeId> unlisted_members(const View& view);
+
 // The outlook if all nodes in `stopping` are down at the same time. While the membership may be
 // old, it is `lost` or `unknown`. REQUIRES: they are members, and each is listed once.
 [[nodiscard]] Foretold foretell(const Partition& partition, const std::vector<NodeId>& stopping,
                                 Stop how);
-// The same for nodes given by name, or by id in decimal. A name stands for all members that have
-// it. If `names` is empty, the answer is about this node. Throws NoSuchMember if there is no such
-// member, except while the members or their names are unknown.
+// The same for the nodes of members_named.
 [[nodiscard]] Foretold foretell(const View& view, const std::vector<std::string>& names, Stop how);
 
-// Why the other nodes may not be ready to take over services, although they keep quorum.
+// What speaks against a stop, although quorum remains.
 struct Concerns {
+  // The other nodes may not be ready to take over services.
   std::optional<Duration> membership_age{};  // only if the membership changed within a minute
   std::vector<std::string> on_last_link{};   // names of other members with one link left of several
+  // Corosync may not start again. The first two are known only of this node, but all nodes should
+  // have the same file.
+  bool reload_failed = false;
+  std::optional<Refusal> refusal{};
+  std::vector<std::string> outdated{};  // names of stopping nodes with an old totem.config_version
   bool operator==(const Concerns&) const = default;
 };
 // `names` as above. Empty while corosync does not answer.
 [[nodiscard]] Concerns concerns_about(const View& view, const std::vector<std::string>& names,
                                       SteadyTime now);
+
+// All of the above, for a clean stop.
+struct Answer {
+  Foretold foretold{};
+  Concerns concerns{};
+  std::optional<std::vector<NodeId>> stopping{};
+};
+[[nodiscard]] Answer answer_about(const View& view, const std::vector<std::string>& names,
+                                  SteadyTime now);
 
 }  // namespace corosync_exporter::model

@@ -103,11 +103,12 @@ web::Response status_document(const EndpointData& data) {
 }
 
 // 200: the nodes may stop. 409: they must not. 503: unknown.
-web::Response answer_to(const model::Foretold& foretold, const model::Concerns& concerns) {
-  const int status = foretold.outlook == model::Outlook::quorate ? ok
-                     : foretold.outlook == model::Outlook::lost  ? conflict
-                                                                 : service_unavailable;
-  return json(status, status::may_stop_json(foretold, concerns));
+web::Response answer_to(const model::Answer& answer, const model::View& view) {
+  const model::Outlook outlook = answer.foretold.outlook;
+  const int status = outlook == model::Outlook::quorate ? ok
+                     : outlook == model::Outlook::lost  ? conflict
+                                                        : service_unavailable;
+  return json(status, status::may_stop_json(answer, view));
 }
 
 // Answers for the nodes in the query, each given as node=NAME or node=ID. Without any, answers for
@@ -125,7 +126,7 @@ web::Response may_stop(const EndpointData& data, std::string_view query) {
   const SteadyTime now = current_moment().steady;
   const model::View view{snapshot->state, now};
   try {
-    return answer_to(foretell(view, names, model::Stop::clean), concerns_about(view, names, now));
+    return answer_to(answer_about(view, names, now), view);
   } catch (const model::NoSuchMember& error) {
     return json(web::not_found, status::may_stop_error(error.what()));
   }

@@ -28,6 +28,7 @@
 #include "model/view.h"
 #include "options/options.h"
 #include "program/endpoints.h"
+#include "status/may_stop.h"
 #include "status/words.h"
 #include "system/event_loop.h"
 #include "system/service_manager.h"

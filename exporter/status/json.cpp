@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "status/json_values.h"
+#include "status/may_stop_json.h"
 #include "status/timeline_json.h"
 #include "status/words.h"
 
@@ -85,22 +86,6 @@ Json link(const LinkView& view) {
   return object;
 }
 
-// `may_stop` is absent if it cannot be known.
-Json outlook(const Foretold& foretold) {
-  Json object = Json::object();
-  if (foretold.outlook != Outlook::unknown) {
-    object["may_stop"] = foretold.outlook == Outlook::quorate;
-  }
-  object["cause"] = name_of(foretold.cause);
-  object["reason"] = in_words(foretold);
-  if (foretold.votes_present > 0) {
-    object["votes_present"] = foretold.votes_present;
-    object["votes_left"] = foretold.votes_left;
-    object["votes_required"] = foretold.votes_required;
-  }
-  return object;
-}
-
 Json node(const NodeView& view, Moment now) {
   Json object{{"id", value(view.id)},
               {"name", view.name},
@@ -127,7 +112,7 @@ Json node(const NodeView& view, Moment now) {
     }
   }
   if (view.without) {
-    object["stop"] = outlook(*view.without);
+    object["stop"] = outlook_object(*view.without);
   }
   object["links"] = list(view.links, link);
   return object;
@@ -160,12 +145,8 @@ std::string document(const Json& object) {
 
 }  // namespace
 
-std::string may_stop_json(const Foretold& foretold, const Concerns& concerns) {
-  Json object = outlook(foretold);
-  if (const auto notes = in_words(concerns); !notes.empty()) {
-    object["notes"] = notes;
-  }
-  return document(object);
+std::string may_stop_json(const Answer& answer, const View& view) {
+  return document(answer_object(answer, view));
 }
 
 std::string may_stop_error(std::string_view error) { return document({{"error", error}}); }

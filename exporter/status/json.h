@@ -15,10 +15,8 @@ namespace corosync_exporter::status {
 [[nodiscard]] std::string status_json(const Status& status, std::string_view version,
                                       std::string_view revision);
 
-// The answer of /api/v1/may-stop. It has the same form as a node's `stop` in the schema, and
-// `notes` if there are concerns.
-[[nodiscard]] std::string may_stop_json(const model::Foretold& foretold,
-                                        const model::Concerns& concerns);
+// The answer of /api/v1/may-stop.
+[[nodiscard]] std::string may_stop_json(const model::Answer& answer, const model::View& view);
 // The answer to an invalid question.
 [[nodiscard]] std::string may_stop_error(std::string_view error);
 

@@ -13,6 +13,7 @@
 #include "model/connect_block.h"
 #include "status/elements.h"
 #include "status/html.h"
+#include "status/may_stop.h"
 #include "status/shell.h"
 #include "status/timeline_card.h"
 #include "status/words.h"
@@ -99,8 +100,17 @@ bool may_others_have_quorum(const Status& status) {
     return false;
   }
   const Votes& votes = status.votes->votes;
+  // The others still expect all votes, and may get those of the quorum device.
+  if (const auto all = status.votes->lowered_from) {
+    const std::uint64_t here = votes.present - status.votes->device_cast.value_or(0);
+    return votes.two_node || votes.auto_tie_breaker ? 2 * here <= *all : 2 * here < *all;
+  }
   return votes.expected >=
          votes.present + (votes.auto_tie_breaker ? votes.expected / 2 : votes.required);
+}
+
+bool is_forced(const Status& status) {
+  return status.verdict == Standing::quorate && status.votes && status.votes->lowered_from;
 }
 
 // Names the missing nodes, as far as there is room.
@@ -117,20 +127,28 @@ Html membership(const Status& status) {
     }
   }
   Html html;
+  if (is_forced(status)) {
+    html << "<p class='absent'>" << icon("warning")
+         << "<span>Quorum is forced: the expected votes were lowered from "
+         << *status.votes->lowered_from << " to " << status.votes->votes.expected << "</span></p>";
+  }
   if (missing != 0) {
     html << "<p class='absent'>" << icon("critical") << "<span>" << listed(names, missing)
          << (missing == 1 ? " is" : " are") << " missing</span></p>";
     // The alert for a node without quorum links to this page. If only this node is cut off, the
     // others work.
-    if (status.verdict == Standing::not_quorate && may_others_have_quorum(status)) {
+    if (status.verdict == Standing::quorate && status.votes && status.votes->votes.two_node) {
+      html << "<p>It may have quorum, too: look at its page before you repair the network.</p>";
+    } else if ((status.verdict == Standing::not_quorate || is_forced(status)) &&
+               may_others_have_quorum(status)) {
       html << "<p>"
            << (missing == 1 ? "It may have quorum: look at its page"
                             : "They may have quorum: look at their pages")
            << " before you restart anything.</p>";
     }
-    if (status.verdict == Standing::quorate && status.votes && status.votes->votes.two_node) {
-      html << "<p>It may have quorum, too: look at its page before you repair the network.</p>";
-    }
+  } else if (status.members && std::ranges::any_of(status.nodes, &NodeView::unlisted)) {
+    html << "<p class='absent'>" << icon("warning") << "<span>" << *status.members
+         << " nodes are members, but corosync.conf lists " << configured << "</span></p>";
   } else if (status.members && configured != 0) {
     html << "<p>";
     if (configured <= 2) {
@@ -342,6 +360,10 @@ Html votes(const Status& status) {
   html << "</dl>";
   if (const std::string set = flags(votes); !set.empty()) {
     html << "<p class='flags'>" << set << "</p>";
+  }
+  if (status.votes->is_device_vote_unproven) {
+    html << "<p class='flags'>With lms and wait_for_all, the device's vote proves nothing: it "
+            "stays after qnetd is lost. Check with corosync-qdevice-tool -s.</p>";
   }
   html << "</section>";
   return html;

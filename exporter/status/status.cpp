@@ -7,6 +7,8 @@
 #include <utility>
 #include <variant>
 
+#include "model/device_vote.h"
+#include "model/forced_quorum.h"
 #include "status/words.h"
 
 namespace corosync_exporter::status {
@@ -69,25 +71,28 @@ std::vector<NodeView> nodes_of(const View& view) {
   for (const auto& [id, node] : view.state().nodes) {
     const Qdevice* const device = view.qdevice_of(id);
     const bool is_foretold = partition != nullptr && partition->members.contains(id);
-    views.push_back({.id = id,
-                     .name = node.name.value_or(to_string(id)),
-                     .local = id == view.state().local_node,
-                     .configured = node.configured,
-                     .member = view.member(id),
-                     .missing = view.member(id) == false && (node.configured || !has_node_list),
-                     .votes = view.votes_of(id),
-                     .reachable = view.reachable(id),
-                     .qdevice = device != nullptr ? std::optional{*device} : std::nullopt,
-                     .device_info = view.device_info_of(id),
-                     .joins = node.joins,
-                     .leaves = node.leaves,
-                     .joined_at = node.last_joined,
-                     .left_at = node.last_left,
-                     .links = links_of(view, id),
-                     .last_link = view.last_link_to(id),
-                     .without = is_foretold ? std::optional{foretell(*partition, {id}, Stop::clean)}
-                                            : std::nullopt,
-                     .needed = is_foretold ? is_needed(*partition, id) : std::nullopt});
+    views.push_back(
+        {.id = id,
+         .name = node.name.value_or(to_string(id)),
+         .local = id == view.state().local_node,
+         .configured = node.configured,
+         .member = view.member(id),
+         .missing = view.member(id) == false && (node.configured || !has_node_list),
+         // A node without a name has joined since the node list was read.
+         .unlisted = view.member(id) == true && has_node_list && !node.configured && node.name,
+         .votes = view.votes_of(id),
+         .reachable = view.reachable(id),
+         .qdevice = device != nullptr ? std::optional{*device} : std::nullopt,
+         .device_info = view.device_info_of(id),
+         .joins = node.joins,
+         .leaves = node.leaves,
+         .joined_at = node.last_joined,
+         .left_at = node.last_left,
+         .links = links_of(view, id),
+         .last_link = view.last_link_to(id),
+         .without =
+             is_foretold ? std::optional{foretell(*partition, {id}, Stop::clean)} : std::nullopt,
+         .needed = is_foretold ? is_needed(*partition, id) : std::nullopt});
   }
   return views;
 }
@@ -122,7 +127,7 @@ struct WarningRow {
   std::string_view name;
   std::string_view alert;
 };
-constexpr std::array<WarningRow, 13> warning_table{{
+constexpr std::array<WarningRow, 15> warning_table{{
     {WarningKind::waiting_for_all, "waiting_for_all", "CorosyncWaitingForAll"},
     {WarningKind::sync_in_progress, "sync_in_progress", ""},
     {WarningKind::no_vote_to_spare, "no_vote_to_spare", "CorosyncQuorumAtRisk"},
@@ -132,6 +137,8 @@ constexpr std::array<WarningRow, 13> warning_table{{
     {WarningKind::link_mtu_low, "link_mtu_low", "CorosyncLinkMtuLow"},
     {WarningKind::qdevice_not_voting, "qdevice_not_voting", "CorosyncQdeviceNotVoting"},
     {WarningKind::expected_votes_differ, "expected_votes_differ", "CorosyncExpectedVotesDiffer"},
+    {WarningKind::expected_votes_lowered, "expected_votes_lowered", "CorosyncExpectedVotesDiffer"},
+    {WarningKind::unknown_member, "unknown_member", "CorosyncConfigsDiffer"},
     {WarningKind::reload_failed, "reload_failed", "CorosyncReloadFailed"},
     {WarningKind::network_fault, "network_fault", "CorosyncNetworkFault"},
     {WarningKind::scheduling_pause, "scheduling_pause", "CorosyncSchedulingPauses"},
@@ -165,6 +172,13 @@ class Warnings {
       return;
     }
     const Votes& votes = status_.votes->votes;
+    if (const auto configured = status_.votes->lowered_from) {
+      add({.kind = WarningKind::expected_votes_lowered,
+           .message = "This node expects " + counted(votes.expected, "vote") + ", but " +
+                      std::to_string(*configured) +
+                      " are configured, as after corosync-quorumtool -e or pvecm expected: two "
+                      "parts of the cluster can have quorum at the same time"});
+    }
     add_quorum_at_risk(*status_.votes);
     // Not highest_expected: with last_man_standing it keeps its value although all is well.
     for (const auto& [id, node] : votes.nodes) {
@@ -182,6 +196,13 @@ class Warnings {
       if (node.missing) {
         add({.kind = WarningKind::node_missing,
              .message = node.name + " is not a member",
+             .node = node.id});
+      }
+      if (node.unlisted) {
+        add({.kind = WarningKind::unknown_member,
+             .message =
+                 node.name + " (id " + to_string(node.id) +
+                 ") is a member, but is not in this node's corosync.conf: stop no other node",
              .node = node.id});
       }
       if (node.member == true) {
@@ -387,6 +408,8 @@ Status status_of(const Snapshot& snapshot, Moment now, std::optional<SteadyTime>
   }
   if (const Votes* const votes = view.votes()) {
     status.votes = view_of(*votes, view.device_cast());
+    status.votes->lowered_from = expected_votes_lowered_from(view);
+    status.votes->is_device_vote_unproven = is_vote_unproven(view);
     const auto read = state.sources.at(Source::votequorum).last_success;
     status.votes->is_outdated =
         read < std::max(state.quorum.last_change, state.membership.last_change);

@@ -46,7 +46,8 @@ struct NodeView {
   bool local = false;
   bool configured = false;
   std::optional<bool> member{};
-  bool missing = false;  // not a member, but configured; without a node list: a member before
+  bool missing = false;   // not a member, but configured; without a node list: a member before
+  bool unlisted = false;  // a member, but not in the node list
   std::optional<std::uint32_t> votes{};
   std::optional<bool> reachable{};  // always empty for this node
   std::optional<model::Qdevice> qdevice{};
@@ -75,6 +76,8 @@ struct VotesView {
   Keeper keeper = Keeper::nobody;
   std::optional<std::uint32_t> device_cast{};  // the part of `present` that the quorum device casts
   bool is_outdated = false;  // read before the last change of quorum or membership
+  std::optional<std::uint64_t> lowered_from{};  // the configured votes, if fewer are expected
+  bool is_device_vote_unproven = false;         // the device would vote without qnetd, too
 };
 
 [[nodiscard]] VotesView view_of(const model::Votes& votes,
@@ -82,9 +85,11 @@ struct VotesView {
 
 // Problems that need attention, most urgent first. The names are stable.
 enum class WarningKind {
+  expected_votes_lowered,
   network_fault,
   waiting_for_all,
   sync_in_progress,
+  unknown_member,
   no_vote_to_spare,
   node_missing,
   last_link,

@@ -6,7 +6,6 @@
 #include <string>
 #include <vector>
 
-#include "model/foretell.h"
 #include "status/status.h"
 
 namespace corosync_exporter::status {
@@ -27,14 +26,6 @@ namespace corosync_exporter::status {
 // Explains the votes: "2 of 3 votes, 2 needed: none to spare". If quorum depends on some nodes more
 // than on others, names them. REQUIRES: the votes are known.
 [[nodiscard]] std::string votes_in_words(const Status& status);
-
-// Explains the outlook for one or more nodes: "may stop: 2 of 3 votes would
-// remain, 2 needed".
-[[nodiscard]] std::string in_words(const model::Foretold& foretold);
-// "the membership changed 12 s ago"; one text for each concern.
-[[nodiscard]] std::vector<std::string> in_words(const model::Concerns& concerns);
-// A stable name, such as "votes".
-[[nodiscard]] std::string_view name_of(model::Cause cause);
 
 // Whether corosync does not answer a new connection. `waiting_since`: of the current call to
 // corosync, if there is one.

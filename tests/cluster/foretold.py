@@ -73,5 +73,5 @@ class Foretold:
             self.assertEqual(status.quorate, foretold['may_stop'],
                              f'node {other} had predicted for node {node}: {foretold}')
             if foretold['cause'] == 'votes' and not self.UNKNOWN:
-                self.assertEqual((status.total, status.required),
+                self.assertEqual((sum(votes for _, votes in status.votes), status.required),
                                  (foretold['votes_left'], foretold['votes_required']))

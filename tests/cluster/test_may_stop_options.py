@@ -140,8 +140,7 @@ class ADeviceForOneHalfTest(Foretold, WithAQuorumDevice):
 
     NODES = 4
     CONF = {'device': qdevice.CONF}
-    ORDER = (4, 3)
-    UNKNOWN = frozenset({'device'})
+    ORDER = (4, 3, 2)
 
 
 class ADeviceForTheLastManStandingTest(Foretold, WithAQuorumDevice):
@@ -150,8 +149,7 @@ class ADeviceForTheLastManStandingTest(Foretold, WithAQuorumDevice):
     CONF = {'device': qdevice.CONF | {
         'votes': 2, 'net': qdevice.CONF['net'] | {'algorithm': 'lms'}}}
     ORDER = (3, 2)
-    UNKNOWN = frozenset({'device'})
-    ANSWERED = (None,)
+    UNKNOWN = frozenset({'vote_contested'})
 
 
 if __name__ == '__main__':

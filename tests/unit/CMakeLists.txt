@@ -90,7 +90,7 @@ add_unit_tests(model_tests
 
 # It takes longer to run than to compile.
 add_unit_tests(every_cluster_tests OPTIMISED
-  SOURCES every_cluster_test.cpp
+  SOURCES every_cluster_test.cpp every_device_test.cpp
   LIBRARIES model)
 target_compile_options(every_cluster_tests PRIVATE -O2)
 add_test(NAME every_cluster_and_vote COMMAND nice $<TARGET_FILE:every_cluster_tests>)
@@ -150,6 +150,7 @@ target_compile_definitions(exposition_tests PRIVATE
 add_unit_tests(status_tests
   SOURCES
     golden_status_test.cpp
+    may_stop_test.cpp
     runbook_test.cpp
     status_test.cpp
     words_test.cpp

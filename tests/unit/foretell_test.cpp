@@ -81,17 +81,20 @@ Partition with_device(std::uint32_t members, Partition::Device device, std::uint
     partition.members[NodeId{i}] = 1;
     device.voting_on.push_back(NodeId{i});
   }
+  device.rules = {.algorithm = DeviceRules::Algorithm::ffsplit, .configured_nodes = members};
   partition.device = std::move(device);
   return partition;
 }
 
-TEST(ForetellTest, WithoutTheDevicesVoteNothingIsCertain) {
-  const Partition two = with_device(2, {.votes = 1, .cast = 1}, 2);
-  EXPECT_EQ(foretell(two, {NodeId{1}}, Stop::clean), (Foretold{.outlook = Outlook::unknown,
+TEST(ForetellTest, TheDeviceGivesTheMissingVotesOnlyIfItsRulesAreKnown) {
+  Partition two = with_device(2, {.votes = 1, .cast = 1}, 2);
+  EXPECT_EQ(foretell(two, {NodeId{1}}, Stop::clean), (Foretold{.outlook = Outlook::quorate,
                                                                .cause = Cause::device,
                                                                .votes_left = 1,
                                                                .votes_required = 2,
                                                                .votes_present = 2}));
+  two.device->rules.reset();
+  EXPECT_EQ(foretell(two, {NodeId{1}}, Stop::clean).cause, Cause::not_read);
   EXPECT_EQ(foretell(two, {NodeId{1}, NodeId{2}}, Stop::clean).cause, Cause::nobody_left);
 }
 
@@ -109,9 +112,11 @@ TEST(ForetellTest, ADeviceDecidesOnlyForNodesOnWhichItVotes) {
   EXPECT_EQ(foretell(two, {NodeId{2}}, Stop::clean).cause, Cause::device);
 }
 
-TEST(ForetellTest, ADeviceWithMasterWinsMayAlwaysDecide) {
-  const Partition four = with_device(4, {.votes = 1, .cast = 1, .master_wins = true}, 3);
-  EXPECT_EQ(foretell(four, {NodeId{1}, NodeId{2}, NodeId{3}}, Stop::clean).cause, Cause::device);
+TEST(ForetellTest, ADeviceWithMasterWinsMayDecideWithTooFewVotes) {
+  Partition four = with_device(4, {.votes = 1, .cast = 1, .master_wins = true}, 3);
+  four.device->rules->algorithm = DeviceRules::Algorithm::lms;
+  EXPECT_EQ(foretell(four, {NodeId{1}, NodeId{2}, NodeId{3}}, Stop::clean).cause,
+            Cause::vote_uncertain);
 }
 
 // ---- Unreadable rules --------------------------------------------------------------------------
@@ -163,12 +168,12 @@ TEST(ForetellTest, OneOfThreeMayStopAndTwoMustNot) {
   EXPECT_EQ(asked(story, {"2", "3"}).outlook, Outlook::lost);
 }
 
-TEST(ForetellTest, ANameIsUnknownUntilTheConfigurationWasRead) {
+TEST(ForetellTest, ThereIsNoAnswerUntilTheConfigurationWasRead) {
   Story story = three_quorate();
   story.read(VotesRead{three_votes(3)}).read(LocalNodeRead{id(1)});
   const Foretold unknown{.outlook = Outlook::unknown, .cause = Cause::not_read};
   EXPECT_EQ(asked(story, {"beta"}), unknown);
-  EXPECT_EQ(asked(story, {"2"}).outlook, Outlook::quorate);
+  EXPECT_EQ(asked(story, {"2"}), unknown) << "the node list may lack a member";
   ConfigurationRead names;
   for (const NodeId member : ids({1, 2, 3})) {
     names.nodes[member] = {.name = "node" + to_string(member), .configured = true};
@@ -265,9 +270,9 @@ TEST(ForetellTest, ADeviceCountsOnlyForTheNodeThatRunsIt) {
   };
   EXPECT_EQ(outlook({}, "1"), Outlook::lost);
   EXPECT_EQ(outlook({}, "2"), Outlook::lost);
-  EXPECT_EQ(outlook({2}, "1"), Outlook::unknown);
+  EXPECT_EQ(outlook({2}, "1"), Outlook::quorate);
   EXPECT_EQ(outlook({2}, "2"), Outlook::lost);
-  EXPECT_EQ(outlook({1, 2}, "2"), Outlook::unknown);
+  EXPECT_EQ(outlook({1, 2}, "2"), Outlook::quorate);
 }
 
 TEST(ForetellTest, NothingIsForetoldFromAnUnknownState) {

@@ -181,6 +181,7 @@ TEST(StatusTest, WarnsOfANodeThatMayStopButMustNotFail) {
                         {id(3), {.votes = 1}},
                         {id(4), {.votes = 0}}}};
   ConfigurationRead rules = configuration(three_nodes());
+  rules.nodes[id(4)] = {.name = "node4", .configured = true};
   rules.rules.least_expected = 1;
   const Status said = status(read(story, heavy, rules));
   EXPECT_EQ(said.nodes.at(0).without.value().outlook, Outlook::quorate);

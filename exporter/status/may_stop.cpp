@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "status/may_stop.h"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <utility>
+
+#include "status/words.h"
+
+namespace corosync_exporter::status {
+namespace {
+
+using model::Cause;
+using model::Outlook;
+
+std::string reason_for(const model::Foretold& foretold) {
+  const bool stays = foretold.outlook == Outlook::quorate;
+  const std::string left = std::to_string(foretold.votes_left) + " of " +
+                           counted(foretold.votes_present, "vote") + " would remain";
+  std::string against = left + ", " + std::to_string(foretold.votes_required) + " needed";
+  switch (foretold.cause) {
+    case Cause::votes:
+      return against;
+    case Cause::tie_breaker:
+      if (foretold.outlook == Outlook::unknown) {
+        return left + ", but it is unknown which node breaks the tie";
+      }
+      return left + (stays ? ", with the tie breaker" : ", without the tie breaker");
+    case Cause::nobody_left:
+      return "no node would remain";
+    case Cause::device:
+      return against + "; this relies on qnetd, which gives the rest";
+    case Cause::qnetd_stops:
+      return against + ", and qnetd would stop with the node on which it runs";
+    case Cause::not_connected:
+      return "corosync does not answer";
+    case Cause::no_quorum:
+      return "the answering node has no quorum";
+    case Cause::forming:
+      return "a new membership is forming, or cannot be formed";
+    case Cause::not_read:
+      return "not all values that decide this have been read yet";
+    case Cause::busy:
+      return "corosync is busy or hangs, so its membership may be old";
+    case Cause::unreachable:
+      return against + ", but another member is not reachable and may be gone";
+    case Cause::unknown_member:
+      return against + ", but a remaining member is not in the answering node's corosync.conf";
+    case Cause::vote_missing:
+      return against + ", and the quorum device does not vote on each remaining node";
+    case Cause::vote_unproven:
+      return against + ", and with lms and wait_for_all the device votes even if qnetd is gone";
+    case Cause::vote_contested:
+      return against + ", and qnetd may vote for a missing node instead";
+    case Cause::vote_uncertain:
+      return against + ", and the quorum device may or may not vote in time";
+    case Cause::last_man_standing:
+      return against + ", but last_man_standing may change this number at any moment";
+    case Cause::allow_downscale:
+      return against + ", but allow_downscale changes this number when nodes leave";
+    case Cause::several:
+      return left + ", and quorum depends on the order in which the nodes stop";
+  }
+  return "";
+}
+
+}  // namespace
+
+std::string in_words(const model::Foretold& foretold) {
+  const std::string answer = foretold.outlook == Outlook::quorate ? "may stop"
+                             : foretold.outlook == Outlook::lost  ? "must not stop"
+                                                                 : "unknown whether a stop is safe";
+  return answer + ": " + reason_for(foretold);
+}
+
+std::vector<std::string> in_words(const model::Concerns& concerns) {
+  std::vector<std::string> texts;
+  if (concerns.membership_age) {
+    texts.push_back("the membership changed " + age_text(*concerns.membership_age) + " ago");
+  }
+  if (const std::size_t count = concerns.on_last_link.size(); count != 0) {
+    texts.push_back((count == 1 ? "only one link to " : "only one link each to ") +
+                    listed(concerns.on_last_link, count) + " is up");
+  }
+  const std::string warning = "the node may not come back: ";
+  if (concerns.reload_failed) {
+    texts.push_back(warning + "the last reload of corosync.conf failed on the answering node");
+  }
+  if (concerns.refusal) {
+    texts.push_back(warning + "corosync will not start with this configuration, because " +
+                    std::string{reason_of(*concerns.refusal)});
+  }
+  if (const std::size_t count = concerns.outdated.size(); count != 0) {
+    texts.push_back(warning + "config_version is lower on " + listed(concerns.outdated, count) +
+                    " than on another member");
+  }
+  return texts;
+}
+
+// Scripts go ahead on "device", so no other name contains that word.
+std::string_view name_of(Cause cause) {
+  using Row = std::pair<Cause, std::string_view>;
+  static constexpr std::array names{
+      Row{Cause::votes, "votes"},
+      Row{Cause::tie_breaker, "tie_breaker"},
+      Row{Cause::nobody_left, "nobody_left"},
+      Row{Cause::device, "device"},
+      Row{Cause::qnetd_stops, "qnetd_stops"},
+      Row{Cause::not_connected, "not_connected"},
+      Row{Cause::no_quorum, "no_quorum"},
+      Row{Cause::forming, "forming"},
+      Row{Cause::not_read, "not_read"},
+      Row{Cause::busy, "busy"},
+      Row{Cause::unreachable, "unreachable"},
+      Row{Cause::unknown_member, "unknown_member"},
+      Row{Cause::vote_missing, "vote_missing"},
+      Row{Cause::vote_unproven, "vote_unproven"},
+      Row{Cause::vote_contested, "vote_contested"},
+      Row{Cause::vote_uncertain, "vote_uncertain"},
+      Row{Cause::last_man_standing, "last_man_standing"},
+      Row{Cause::allow_downscale, "allow_downscale"},
+      Row{Cause::several, "several"},
+  };
+  static_assert(names.size() == static_cast<std::size_t>(Cause::several) + 1);
+  return std::ranges::find(names, cause, &Row::first)->second;
+}
+
+}  // namespace corosync_exporter::status

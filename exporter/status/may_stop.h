@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// The answer to "may these nodes stop?" in English, for the page, the JSON and --may-stop. Pure.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/foretell.h"
+
+namespace corosync_exporter::status {
+
+// Explains the outlook for one or more nodes: "may stop: 2 of 3 votes would remain, 2 needed".
+[[nodiscard]] std::string in_words(const model::Foretold& foretold);
+
+// "the membership changed 12 s ago"; one text for each concern.
+[[nodiscard]] std::vector<std::string> in_words(const model::Concerns& concerns);
+
+// A stable name, such as "votes".
+[[nodiscard]] std::string_view name_of(model::Cause cause);
+
+}  // namespace corosync_exporter::status

@@ -1,0 +1,268 @@
+// SPDX-License-Identifier: Apache-2.0
+// From what corosync reports to the words of the answer, and to the warnings that belong to it.
+#include "status/may_stop.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "model/forced_quorum.h"
+#include "status/json.h"
+#include "status/page.h"
+#include "status/status.h"
+#include "stories.h"
+
+namespace corosync_exporter::status {
+
+using namespace model;
+
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+using ::testing::Not;
+
+// A quorate partition of the nodes 1 to `members`, as node 1 sees it. Tests change the readings.
+struct Seen {
+  Votes votes{};
+  ConfigurationRead reading = configuration({});
+  RunningConfiguration running{.quorum = QuorumOptions{.lists_this_node = true}};
+
+  Seen(std::uint32_t nodes, std::uint32_t members) {
+    votes = {.expected = nodes, .present = members, .required = nodes / 2 + 1};
+    for (std::uint32_t node = 1; node <= nodes; ++node) {
+      reading.nodes[id(node)] = {.name = "node" + std::to_string(node),
+                                 .configured = true,
+                                 .addresses = {"10.0.0." + std::to_string(node)}};
+      running.quorum->node_votes.push_back(1);
+    }
+    for (std::uint32_t node = 1; node <= members; ++node) {
+      votes.nodes[id(node)] = {.votes = 1, .qdevice = Qdevice{}};
+    }
+  }
+
+  Seen& with_device(const std::string& algorithm, std::uint32_t device_votes = 1) {
+    reading.device = {.model = "net", .host = "arbiter", .algorithm = algorithm};
+    votes.qdevice = device_votes;
+    votes.expected += device_votes;
+    votes.present += device_votes;
+    votes.required = votes.expected / 2 + 1;
+    for (auto& [node, voter] : votes.nodes) {
+      voter.qdevice = {.registered = true, .alive = true, .casting_vote = true};
+    }
+    return *this;
+  }
+
+  [[nodiscard]] Story story() const {
+    std::vector<NodeId> members;
+    for (const auto& [node, voter] : votes.nodes) {
+      members.push_back(node);
+    }
+    ConfigurationRead all = reading;
+    all.running = running;
+    Story story = Story{}.connect();
+    form(story, ring(1, 8), true, members);
+    return story.read(VotesRead{votes}).read(all).read(LocalNodeRead{id(1)});
+  }
+
+  template <class Ask>
+  [[nodiscard]] auto viewed(Ask ask) const {
+    const Story told = story();
+    return ask(View{told.state(), told.now().steady}, told.now().steady);
+  }
+
+  // Such as "yes device".
+  [[nodiscard]] std::string answer(const std::string& node, Stop how = Stop::clean) const {
+    const Foretold foretold =
+        viewed([&](const View& view, SteadyTime) { return foretell(view, {node}, how); });
+    return (foretold.outlook == Outlook::quorate ? "yes "
+            : foretold.outlook == Outlook::lost  ? "no "
+                                                 : "unknown ") +
+           std::string{name_of(foretold.cause)};
+  }
+
+  [[nodiscard]] std::vector<std::string> notes(const std::string& node) const {
+    return viewed([&](const View& view, SteadyTime now) {
+      return in_words(concerns_about(view, {node}, now));
+    });
+  }
+
+  [[nodiscard]] std::uint64_t lowered_from() const {
+    return viewed(
+        [](const View& view, SteadyTime) { return expected_votes_lowered_from(view).value_or(0); });
+  }
+
+  [[nodiscard]] std::string page() const {
+    const Story told = story();
+    const Snapshot snapshot{.state = told.state(),
+                            .timeline = std::make_shared<const Timeline>(told.timeline())};
+    return status_page(status_of(snapshot, told.now()), {});
+  }
+};
+
+TEST(MayStopTest, AMemberOutsideOfTheNodeListIsCountedAndPreventsAYes) {
+  Seen seen{4, 4};
+  seen.reading.nodes[id(4)] = {.name = "10.0.0.4"};
+  EXPECT_EQ(seen.answer("node3"), "unknown unknown_member");
+  EXPECT_EQ(seen.answer("4"), "yes votes") << "the others know each other";
+  EXPECT_THAT(seen.page(), HasSubstr("4 nodes are members, but corosync.conf lists 3"));
+  EXPECT_THAT(seen.page(), HasSubstr("10.0.0.4 (id 4) is a member, but is not in"));
+}
+
+TEST(MayStopTest, WithoutANodeListNoMemberIsUnknown) {
+  Seen seen{3, 3};
+  for (auto& [node, configured] : seen.reading.nodes) {
+    configured.configured = false;
+  }
+  EXPECT_EQ(seen.answer("node3"), "yes votes");
+}
+
+TEST(MayStopTest, OnlyKnownAlgorithmsOfTheModelNetGiveAYes) {
+  for (const char* algorithm : {"", "ffsplit", "lms"}) {
+    EXPECT_EQ(Seen(2, 2).with_device(algorithm).answer("node1"), "yes device") << algorithm;
+  }
+  EXPECT_EQ(Seen(2, 2).with_device("2nodelms").answer("node1"), "unknown vote_uncertain");
+  EXPECT_EQ(Seen(3, 3).with_device("ffsplit", 2).answer("node1"), "unknown vote_uncertain");
+  Seen seen = Seen{2, 2}.with_device("");
+  seen.reading.device->model = "disk";
+  EXPECT_EQ(seen.answer("node1"), "unknown vote_uncertain");
+}
+
+TEST(MayStopTest, TheNodeWithQnetdMustNotStopIfItsVoteIsNeeded) {
+  Seen two = Seen{2, 2}.with_device("ffsplit");
+  two.reading.device->host = "10.0.0.2";
+  EXPECT_EQ(two.answer("node2"), "no qnetd_stops");
+  EXPECT_EQ(two.answer("node1"), "yes device");
+  Seen four = Seen{4, 4}.with_device("ffsplit");
+  four.reading.device->host = "10.0.0.2";
+  EXPECT_EQ(four.answer("node2"), "yes votes");
+}
+
+TEST(MayStopTest, AnAbsentNodeIsARivalOnlyWithLms) {
+  EXPECT_EQ(Seen(4, 3).with_device("ffsplit").answer("node1"), "yes device");
+  EXPECT_EQ(Seen(3, 2).with_device("lms", 2).answer("node1"), "unknown vote_contested");
+}
+
+TEST(MayStopTest, WaitForAllCountsWithLmsIfItIsInForceOrConfigured) {
+  Seen in_force = Seen{2, 2}.with_device("lms");
+  Seen configured = in_force;
+  EXPECT_THAT(in_force.page(), Not(HasSubstr("proves nothing")));
+  in_force.votes.wait_for_all = true;
+  configured.running.quorum->wait_for_all = true;
+  for (const Seen& seen : {in_force, configured}) {
+    EXPECT_EQ(seen.answer("node1"), "unknown vote_unproven");
+    EXPECT_THAT(seen.page(), HasSubstr("proves nothing"));
+  }
+  in_force.reading.device->algorithm = "ffsplit";
+  EXPECT_EQ(in_force.answer("node1"), "yes device");
+}
+
+TEST(MayStopTest, AVoteThatMayBeLateIsUncertain) {
+  Seen seen = Seen{2, 2}.with_device("ffsplit");
+  seen.reading.device->heuristics_timeout = 15s;
+  EXPECT_EQ(seen.answer("node1", Stop::crash), "yes device");
+  seen.reading.device->timeout = 30s;
+  EXPECT_EQ(seen.answer("node1", Stop::crash), "unknown vote_uncertain");
+  EXPECT_EQ(seen.answer("node1", Stop::clean), "yes device");
+  seen.reading.device->heuristics_timeout = 30s;
+  EXPECT_EQ(seen.answer("node1", Stop::clean), "unknown vote_uncertain");
+}
+
+TEST(MayStopTest, ADeviceBesideAnOptionThatDisablesItIsUncertain) {
+  Seen seen = Seen{2, 2}.with_device("ffsplit");
+  seen.votes.last_man_standing = true;
+  EXPECT_EQ(seen.answer("node1"), "unknown vote_uncertain");
+}
+
+TEST(MayStopTest, ADoubtTakesAwayTheCauseOnWhichScriptsGoAhead) {
+  Story story = Seen{2, 2}.with_device("ffsplit").story();
+  story.read(ReachabilityRead{{{id(2), {.reachable = false}}}});
+  EXPECT_EQ(foretell(View{story.state(), story.now().steady}, {}, Stop::clean).cause,
+            Cause::unreachable);
+}
+
+TEST(MayStopTest, ANoteSaysThatTheNodeMayNotComeBack) {
+  const auto warns = [](const char* why) {
+    return ElementsAre(AllOf(HasSubstr("the node may not come back"), HasSubstr(why)));
+  };
+  Seen failed{3, 3};
+  EXPECT_THAT(failed.notes("node1"), IsEmpty());
+  failed.running.last_reload_succeeded = false;
+  EXPECT_THAT(failed.notes("node1"), warns("reload"));
+
+  Seen refused{2, 2};
+  refused.running.quorum->two_node = refused.running.quorum->has_device = true;
+  EXPECT_THAT(refused.notes("node1"), warns("two_node"));
+
+  Seen outdated{3, 3};
+  outdated.reading.nodes[id(1)].version = 8;
+  outdated.reading.nodes[id(2)].version = 7;
+  outdated.reading.nodes[id(3)].version = 0;
+  EXPECT_THAT(outdated.notes("node2"), warns("config_version is lower on node2"));
+  EXPECT_THAT(outdated.notes("node1"), IsEmpty());
+  EXPECT_THAT(outdated.notes("node3"), IsEmpty()) << "without a version, corosync compares none";
+}
+
+TEST(MayStopTest, TheAnswerSaysWhereTheOtherExportersAre) {
+  const std::string json = Seen{3, 2}.viewed([](const View& view, SteadyTime now) {
+    return may_stop_json(answer_about(view, {"node2"}, now), view);
+  });
+  EXPECT_THAT(json, HasSubstr(R"("cluster_name":"production","ring":"1.8","local_node_id":1,)"
+                              R"("member_ids":[1,2],"stopping_ids":[2],)"
+                              R"("hosts":{"1":["10.0.0.1","node1"],"2":["10.0.0.2","node2"]}})"));
+}
+
+Seen forced(Seen seen, std::uint32_t by_hand) {
+  seen.reading.rules.least_expected = by_hand;
+  seen.votes.expected = by_hand + seen.votes.qdevice.value_or(0);
+  seen.votes.required = seen.votes.expected / 2 + 1;
+  return seen;
+}
+
+TEST(ForcedQuorumTest, ThePageWarnsAndKeepsItsHint) {
+  const std::string page = forced({3, 1}, 1).page();
+  EXPECT_THAT(page, HasSubstr("Quorum is forced"));
+  EXPECT_THAT(page, HasSubstr("This node expects 1 vote, but 3 are configured"));
+  EXPECT_THAT(page, HasSubstr("They may have quorum"));
+  EXPECT_THAT(Seen(3, 2).page(), Not(HasSubstr("are configured")));
+}
+
+TEST(ForcedQuorumTest, ItEndsWhenTheNodesAreBack) {
+  Seen seen = Seen{3, 3}.with_device("ffsplit");
+  seen.reading.rules.least_expected = 1;
+  EXPECT_EQ(seen.lowered_from(), 0U);
+}
+
+TEST(ForcedQuorumTest, TheVotesOfADeviceDoNotHideIt) {
+  Seen seen = forced(Seen{3, 2}.with_device("ffsplit"), 2);
+  EXPECT_EQ(seen.lowered_from(), 4U);
+  seen.reading.rules.least_expected = 3;
+  EXPECT_EQ(seen.lowered_from(), 0U) << "the same votes, because node 3 has never joined";
+}
+
+TEST(ForcedQuorumTest, AnOptionMayExplainFewerVotes) {
+  const Seen lowered = forced({4, 2}, 2);
+  EXPECT_EQ(lowered.lowered_from(), 4U);
+  Seen seen = lowered;
+  seen.running.quorum->expected_votes = 2;
+  EXPECT_EQ(seen.lowered_from(), 0U);
+  seen = lowered;
+  seen.running.quorum->expected_votes_tracking = true;
+  EXPECT_EQ(seen.lowered_from(), 0U);
+  seen = lowered;
+  seen.votes.allow_downscale = true;
+  EXPECT_EQ(seen.lowered_from(), 0U);
+  seen = lowered;
+  seen.votes.last_man_standing = true;
+  EXPECT_EQ(seen.lowered_from(), 4U) << "last_man_standing does not lower the barrier";
+  seen.reading.rules.least_expected = 4;
+  EXPECT_EQ(seen.lowered_from(), 0U);
+}
+
+}  // namespace
+}  // namespace corosync_exporter::status
