@@ -305,11 +305,13 @@ ONE_OF_TWO_LINKS_CUT = Fault(
 
 STUCK_SYNC = Fault(
     'a node joins while long packets to another one get lost', _restart_3_while_2_gets_no_long_packets,
-    critical('CorosyncSyncStuck', 120) | critical('CorosyncQuorumLost', 120))
+    critical('CorosyncSyncStuck', 120) | critical('CorosyncQuorumLost', 120) | warning('CorosyncQuorumAtRisk', 120),
+    quiet=warning('CorosyncMemberMissing', 180))
 
 ENDLESS_SYNCS = Fault(
     'two of three nodes do not hear each other', _deafen_1_and_3,
-    critical('CorosyncQuorumLost', 30) | critical('CorosyncSyncStuck', 120))
+    critical('CorosyncQuorumLost', 30) | critical('CorosyncSyncStuck', 120) | warning('CorosyncQuorumAtRisk', 120),
+    quiet=warning('CorosyncLinkDown', 60))
 
 ALL = [
     ALL_APART,
