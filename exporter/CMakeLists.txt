@@ -26,6 +26,7 @@ target_link_libraries(system PUBLIC base PkgConfig::QB)
 
 add_library(model STATIC
   model/apply.cpp
+  model/changes.cpp
   model/cluster_state.cpp
   model/device_vote.cpp
   model/facts.cpp
@@ -33,6 +34,9 @@ add_library(model STATIC
   model/foretell.cpp
   model/qnetd_host.cpp
   model/running_configuration.cpp
+  model/history.cpp
+  model/record_entry.cpp
+  model/symptoms.cpp
   model/timeline.cpp
   model/view.cpp)
 target_link_libraries(model PUBLIC base)
@@ -75,6 +79,19 @@ target_link_libraries(corosync_libraries INTERFACE
   PkgConfig::QUORUM PkgConfig::VOTEQUORUM PkgConfig::CMAP PkgConfig::CFG PkgConfig::COROSYNC_COMMON
   PkgConfig::QB ${CMAKE_DL_LIBS})
 
+add_library(record STATIC
+  record/backlog.cpp
+  record/decode.cpp
+  record/directory.cpp
+  record/encode.cpp
+  record/reader.cpp
+  record/recorder.cpp
+  record/sampler.cpp
+  record/segment.cpp
+  record/startup.cpp
+  record/writer.cpp)
+target_link_libraries(record PUBLIC model PRIVATE fmt::fmt-header-only nlohmann_json::nlohmann_json)
+
 add_library(exposition STATIC
   exposition/families.cpp
   exposition/process.cpp
@@ -101,6 +118,8 @@ add_library(status STATIC
   status/may_stop.cpp
   status/may_stop_json.cpp
   status/page.cpp
+  status/report.cpp
+  status/reset_card.cpp
   status/runbook.cpp
   status/status.cpp
   status/timeline_card.cpp
@@ -154,8 +173,8 @@ add_library(options STATIC options/options.cpp)
 target_include_directories(options SYSTEM PRIVATE ${CLI11_INCLUDE_DIR})
 target_link_libraries(options PUBLIC web)
 
-add_library(endpoints STATIC program/endpoints.cpp)
-target_link_libraries(endpoints PUBLIC exposition options status web)
+add_library(endpoints STATIC program/endpoints.cpp program/recording.cpp)
+target_link_libraries(endpoints PUBLIC exposition options record status system web)
 
 add_executable(corosync-exporter program/main.cpp)
 target_link_libraries(corosync-exporter PRIVATE endpoints watch corosync_libraries)

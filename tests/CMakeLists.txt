@@ -35,6 +35,7 @@ if(COROSYNC_EXPORTER_SANITIZE MATCHES thread)
 endif()
 
 add_subdirectory(unit)
+add_subdirectory(record)
 
 # Runs check-SCRIPT with the other arguments. Most take seconds; the limits allow for a busy machine.
 # With nice, they use the CPU time that the tests on clusters leave.

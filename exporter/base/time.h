@@ -6,6 +6,7 @@
 #include <chrono>
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace corosync_exporter {
 
@@ -34,6 +35,9 @@ struct Moment {
 
 // RFC 3339 in UTC, to the millisecond: "2026-11-23T08:31:02.123Z".
 [[nodiscard]] std::string rfc3339(SystemTime time);
+
+// Reads what rfc3339 writes, from 1970 to 2199. Empty for any other text.
+[[nodiscard]] std::optional<SystemTime> from_rfc3339(std::string_view text);
 
 // The time of day in UTC: "08:31:02.123".
 [[nodiscard]] std::string time_of_day(SystemTime time);

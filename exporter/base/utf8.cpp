@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "base/utf8.h"
 
+#include <fmt/format.h>
 #include <utf8cpp/utf8.h>
 
+#include <algorithm>
+#include <array>
+#include <cstdint>
 #include <iterator>
+#include <utility>
 
 namespace corosync_exporter {
 
@@ -19,6 +24,25 @@ std::string shortened(std::string_view text, std::size_t most_bytes) {
   }
   const std::string_view begin = text.substr(0, most_bytes);  // may end within a character
   return std::string{begin.begin(), utf8::find_invalid(begin.begin(), begin.end())} + "\u2026";
+}
+
+std::string printable(std::string_view text) {
+  constexpr std::array<std::pair<std::uint32_t, std::uint32_t>, 4> controls{
+      {{0x00, 0x1F}, {0x7F, 0x9F}, {0x2028, 0x202E}, {0x2066, 0x2069}}};
+  const std::string valid = valid_utf8(text);
+  std::string result;
+  for (auto at = valid.cbegin(); at != valid.cend();) {
+    const auto begin = at;
+    const std::uint32_t code = utf8::unchecked::next(at);
+    if (std::ranges::any_of(controls, [code](const auto& range) {
+          return code >= range.first && code <= range.second;
+        })) {
+      result += fmt::format("\\u{:04x}", code);
+    } else {
+      result.append(begin, at);
+    }
+  }
+  return result;
 }
 
 }  // namespace corosync_exporter

@@ -15,4 +15,8 @@ namespace corosync_exporter {
 // that fit, and an ellipsis. REQUIRES: valid UTF-8.
 [[nodiscard]] std::string shortened(std::string_view text, std::size_t most_bytes);
 
+// For a terminal: valid UTF-8 in which each character that controls a terminal, breaks a line or
+// changes the direction of text is spelled out, as \u001b.
+[[nodiscard]] std::string printable(std::string_view text);
+
 }  // namespace corosync_exporter

@@ -382,6 +382,30 @@ void add_totem(const FamilySink& sink, const Totem& totem) {
   add_known(sink, "corosync_ipc_closed_total", totem.ipc_closed);
 }
 
+void add_resets(const FamilySink& sink, const Resets& resets) {
+  Family counts{"corosync_host_resets_total"};
+  for (const QuorumState state : quorum_states) {
+    counts.add(number(count_of(resets, state)), {{"quorum", std::string{model::name_of(state)}}});
+  }
+  counts.give_to(sink);
+  if (const auto& newest = resets.newest) {
+    Family{"corosync_host_last_reset_timestamp_seconds"}
+        .add(seconds(newest->last_entry.at),
+             {{"quorum", std::string{model::name_of(newest->last_entry.quorum)}}})
+        .give_to(sink);
+    add(sink, "corosync_host_last_reset_detected_timestamp_seconds", seconds(newest->detected));
+  }
+}
+
+void add_storage(const FamilySink& sink, const Storage& storage) {
+  if (storage.history) {
+    add_resets(sink, storage.history->resets);
+  }
+  add_known(sink, "corosync_exporter_storage_up", storage.up);
+  add(sink, "corosync_exporter_storage_unsynced_seconds", in_seconds(storage.unsynced));
+  add(sink, "corosync_exporter_storage_dropped_entries_total", number(storage.dropped));
+}
+
 }  // namespace
 
 void present_families(const View& view, const FamilySink& sink) {
@@ -436,6 +460,9 @@ void momentary_families(const ClusterState& state, SteadyTime now, Duration lost
     answers.add(number(count), {{"code", std::to_string(code)}});
   }
   answers.give_to(sink);
+  if (self.storage) {
+    add_storage(sink, *self.storage);
+  }
   if (const auto& config = self.web_config) {
     add(sink, "corosync_exporter_web_config_last_reload_successful",
         config->last_reload_succeeded ? 1 : 0);

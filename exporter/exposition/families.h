@@ -15,6 +15,7 @@
 #include <string>
 
 #include "model/cluster_state.h"
+#include "model/history.h"
 #include "model/view.h"
 
 namespace corosync_exporter::exposition {
@@ -38,7 +39,8 @@ struct Self {
     bool last_reload_succeeded = true;
     std::uint64_t reload_failures = 0;
   };
-  std::optional<WebConfig> web_config{};  // empty without a configuration file
+  std::optional<WebConfig> web_config{};    // empty without a configuration file
+  std::optional<model::Storage> storage{};  // empty if nothing is stored
 };
 // The other values that change with time, even if the state does not. `lost`: the time without
 // quorum to show.

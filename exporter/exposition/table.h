@@ -634,6 +634,50 @@ inline constexpr auto totem_table = std::to_array<Description>({
      .source = "cmap `stats.ipcs.global.closed`"},
 });
 
+inline constexpr auto record_table = std::to_array<Description>({
+    {.name = "corosync_host_resets_total",
+     .labels = "quorum",
+     .unit = "resets",
+     .lifetime = Lifetime::kept,
+     .help = "Times that this machine stopped without a shutdown, by quorum at the last entry of "
+             "the record.",
+     .more =
+         "Counts since [the record](record.md) began, so it survives restarts. `quorum` is `lost`, "
+         "`held` or `unknown`. Without a record, all families of this table are absent.",
+     .source = "the record"},
+    {.name = "corosync_host_last_reset_timestamp_seconds",
+     .labels = "quorum",
+     .unit = "Unix time",
+     .lifetime = Lifetime::kept,
+     .help = "Time of the last entry of the record before the newest reset of this machine.",
+     .more = "The machine stopped up to 3 s later, or up to a minute if all was calm. Absent "
+             "before the first reset.",
+     .source = "the record"},
+    {.name = "corosync_host_last_reset_detected_timestamp_seconds",
+     .unit = "Unix time",
+     .lifetime = Lifetime::kept,
+     .help = "When the exporter found the newest reset of this machine.",
+     .more = "A restart does not change it. Absent before the first reset.",
+     .source = "the record"},
+    {.name = "corosync_exporter_storage_up",
+     .unit = "0/1",
+     .lifetime = Lifetime::kept,
+     .help = "Whether the last write and sync of the record succeeded.",
+     .more = "Absent until the first one has ended. A disk that stalls does not change it.",
+     .source = "the record"},
+    {.name = "corosync_exporter_storage_unsynced_seconds",
+     .unit = "seconds",
+     .lifetime = Lifetime::kept,
+     .help =
+         "Age of the oldest entry of the record that is not on the disk yet; 0 if there is none.",
+     .source = "the record"},
+    {.name = "corosync_exporter_storage_dropped_entries_total",
+     .unit = "entries",
+     .lifetime = Lifetime::kept,
+     .help = "Entries of the record that were dropped because too many waited for the disk.",
+     .source = "the record"},
+});
+
 // The sections of docs/metrics.md.
 struct Section {
   std::string_view heading;
@@ -645,6 +689,7 @@ inline constexpr std::array sections{
     Section{"Votes", votes_table},
     Section{"Links", links_table},
     Section{"Totem and the daemon", totem_table},
+    Section{"Resets and the record", record_table},
 };
 
 constexpr bool is_counter(const Description& family) { return family.name.ends_with("_total"); }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Functions that change the state: because of an event, or because time has passed. They return the
-// changes that people want to see; nothing else derives changes from states.
+// changes that people want to see; symptoms.h adds those that only counters reveal.
 //
 // Pure: the time is an argument.
 #pragma once

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The differences between two states that people want to see in the log and in the timeline. Values
-// without behaviour.
+// The differences between two states that people want to see in the log, the timeline and the
+// record. Values without behaviour.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -36,8 +37,33 @@ enum class ChangeKind {
   device_silent,      // `nodes`: their quorum device no longer casts its vote
   expected_votes,     // `votes`: from, to
   clock_put_forward,  // `lasted`: by how much
-  clock_put_back      // `lasted`: by how much
+  clock_put_back,     // `lasted`: by how much
+  // What corosync's counters reveal (symptoms.h):
+  token_lost,           // `times`
+  consensus_timed_out,  // `times`
+  departure_observed,   // `nodes`, `signs`: what this node saw before they left
+  scheduling_pause,     // `times`, `lasted`: in total
+  links_flapped,        // `links`: down and up again between two readings; `times`: in total
+  retransmits,          // `times`: messages sent again; `sent`: new ones; within `lasted`
+  slow_sync,            // `lasted`: from a new ring to its verdict
+  reloaded,             // corosync.conf
+  reload_failed,
+  // Only in the record:
+  exporter_started,
+  exporter_stopped,
+  exporter_killed,  // the last entry of a run without a clean end; the machine kept running
+  host_reset,       // the same, but the machine booted afterwards
+  entries_dropped   // `times`: the disk did not take them
 };
+
+// How serious a change is, from good to critical.
+enum class Weight { good, info, warning, critical };
+[[nodiscard]] std::string_view name_of(Weight weight);
+[[nodiscard]] Weight weight_of(ChangeKind kind);
+
+// The names are stable: the JSON and stored records have them.
+[[nodiscard]] std::string_view name_of(ChangeKind kind);
+[[nodiscard]] std::optional<ChangeKind> change_kind_from(std::string_view name);
 
 // Whether nodes left or joined.
 [[nodiscard]] constexpr bool is_membership(ChangeKind kind) {
@@ -47,6 +73,15 @@ enum class ChangeKind {
 [[nodiscard]] constexpr bool is_clock_step(ChangeKind kind) {
   return kind == ChangeKind::clock_put_forward || kind == ChangeKind::clock_put_back;
 }
+
+// What this node observed before others left. A crash or a broken network shows some of these signs
+// on some of the remaining nodes, and a clean stop none. So their absence proves nothing.
+struct Signs {
+  std::optional<bool> links_down{};  // all links to these nodes; empty if links are unknown
+  bool token_lost = false;
+  bool consensus_timed_out = false;
+  bool operator==(const Signs&) const = default;
+};
 
 struct Change {
   ChangeKind kind{};
@@ -61,6 +96,9 @@ struct Change {
   std::optional<std::pair<std::uint32_t, std::uint32_t>> votes{};
   // From, to: of the link among `links` that changed most.
   std::optional<std::pair<std::uint32_t, std::uint32_t>> mtu_bytes{};
+  std::optional<std::uint64_t> times{};
+  std::optional<std::uint64_t> sent{};
+  std::optional<Signs> signs{};
   bool operator==(const Change&) const = default;
 };
 

@@ -208,6 +208,7 @@ struct Settings {  // the settings in force: from corosync.conf, or corosync's d
   std::optional<Crypto> crypto{};
   std::optional<std::uint64_t> checksum{};      // of the settings that all nodes should share
   std::optional<bool> last_reload_succeeded{};  // of corosync.conf
+  std::optional<std::uint64_t> reloads{};       // since corosync started, successful or not
   bool operator==(const Settings&) const = default;
 };
 struct Totem {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <limits>
 #include <utility>
 
 #include "base/utf8.h"
@@ -28,25 +29,6 @@ std::size_t cut(std::vector<Subject>& subjects) {
   return gone;
 }
 
-Told told(const Change& change, const ClusterState& after, SteadyTime now) {
-  Told fresh{.at = now, .change = change};
-  fresh.more = cut(fresh.change.nodes) + cut(fresh.change.links);
-  const auto its_own = std::exchange(fresh.change.names, {});
-  for (std::size_t i = 0; i < fresh.change.nodes.size(); ++i) {
-    fresh.names.push_back(i < its_own.size() ? shortened(its_own[i], Timeline::most_name_bytes)
-                                             : name_of(fresh.change.nodes[i], after));
-  }
-  for (const auto& [id, number] : fresh.change.links) {
-    fresh.names.push_back(name_of(id, after));
-  }
-  return fresh;
-}
-
-bool tells(const TimelineEntry& entry, ChangeKind kind) {
-  return std::ranges::any_of(entry.told,
-                             [&](const Told& said) { return said.change.kind == kind; });
-}
-
 std::size_t subjects_of(const TimelineEntry& entry) {
   std::size_t count = 0;
   for (const Told& told : entry.told) {
@@ -69,8 +51,13 @@ SteadyTime last_begun(const TimelineEntry& entry) {
 }
 
 bool are_alike(const Told& one, const Told& other) {
+  if (one.change.kind != other.change.kind) {
+    return false;
+  }
   Change change = other.change;
   change.lasted = one.change.lasted;
+  change.times = one.change.times;
+  change.sent = one.change.sent;
   return one.change == change && one.names == other.names && one.more == other.more;
 }
 
@@ -79,21 +66,49 @@ bool are_alike(const TimelineEntry& one, const TimelineEntry& other) {
                             [](const Told& a, const Told& b) { return are_alike(a, b); });
 }
 
+// A damaged record may have any amounts, so the total has a limit.
+template <class Amount>
+void add_to(std::optional<Amount>& total, std::optional<Amount> amount, Amount most) {
+  if (amount) {
+    total = std::min(total.value_or(Amount{}), most - *amount) + *amount;
+  }
+}
+
 // Combines two entries that differ only in their times.
 TimelineEntry merged(TimelineEntry earlier, const TimelineEntry& later) {
   for (std::size_t i = 0; i < earlier.told.size(); ++i) {
     Told& into = earlier.told[i];
     const Told& from = later.told[i];
     into.last = later.count > 1 ? from.last : from.at;
-    if (from.change.lasted) {
-      into.change.lasted = into.change.lasted.value_or(Duration::zero()) + *from.change.lasted;
-    }
+    add_to(into.change.lasted, from.change.lasted, Timeline::longest);
+    add_to(into.change.times, from.change.times, std::numeric_limits<std::uint64_t>::max());
+    add_to(into.change.sent, from.change.sent, std::numeric_limits<std::uint64_t>::max());
   }
   earlier.count += later.count;
   return earlier;
 }
 
 }  // namespace
+
+Told told_of(const Change& change, const ClusterState& after, SteadyTime now) {
+  Told fresh{.at = now, .change = change};
+  fresh.more = cut(fresh.change.nodes) + cut(fresh.change.links);
+  const auto its_own = std::exchange(fresh.change.names, {});
+  for (std::size_t i = 0; i < fresh.change.nodes.size(); ++i) {
+    fresh.names.push_back(i < its_own.size() ? shortened(its_own[i], Timeline::most_name_bytes)
+                                             : name_of(fresh.change.nodes[i], after));
+  }
+  for (const auto& [id, number] : fresh.change.links) {
+    fresh.names.push_back(name_of(id, after));
+  }
+  return fresh;
+}
+
+const Told* find_told(const TimelineEntry& entry, ChangeKind kind) {
+  const auto found =
+      std::ranges::find(entry.told, kind, [](const Told& said) { return said.change.kind; });
+  return found != entry.told.end() ? &*found : nullptr;
+}
 
 void Timeline::note(const std::vector<Change>& changes, const ClusterState& after, SteadyTime now,
                     Place place) {
@@ -105,22 +120,25 @@ void Timeline::note(const std::vector<Change>& changes, const ClusterState& afte
   follow_verdict(changes, now);
   follow_silence(after, now);
   for (const Change& change : changes) {
-    if (change.kind == ChangeKind::quorum_regained) {
-      end_loss(change);
-    }
+    add(told_of(change, after, now), std::exchange(place, Place::newest_entry));
+  }
+}
+
+void Timeline::add(Told told, Place place) {
+  if (told.change.kind == ChangeKind::quorum_regained) {
+    end_loss(told.change);
   }
   TimelineEntry newest;
-  if (place == Place::newest_entry && !entries_.empty()) {
+  if (place == Place::newest_entry && !entries_.empty() &&
+      find_told(*entries_.back(), told.change.kind) == nullptr) {
     newest = *entries_.back();
     entries_.pop_back();
   } else {
     fold_repetition();
     newest.number = ++made_;
   }
-  for (const Change& change : changes) {
-    newest.told.push_back(told(change, after, now));
-    subjects_ += newest.told.back().names.size();
-  }
+  subjects_ += told.names.size();
+  newest.told.push_back(std::move(told));
   entries_.push_back(std::make_shared<const TimelineEntry>(std::move(newest)));
   drop_oldest();
 }
@@ -157,7 +175,7 @@ void Timeline::drop_oldest() {
 
 void Timeline::end_loss(const Change& regained) {
   const auto entry = std::find_if(entries_.rbegin(), entries_.rend(), [](const auto& candidate) {
-    return tells(*candidate, ChangeKind::quorum_lost);
+    return find_told(*candidate, ChangeKind::quorum_lost) != nullptr;
   });
   if (entry != entries_.rend()) {
     TimelineEntry ended = **entry;

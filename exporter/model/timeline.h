@@ -34,6 +34,9 @@ struct Told {
   bool operator==(const Told&) const = default;
 };
 
+// `change`, which led to the state `after`, within the limits of a Told.
+[[nodiscard]] Told told_of(const Change& change, const ClusterState& after, SteadyTime now);
+
 // Related changes that happened together.
 struct TimelineEntry {
   std::uint64_t number = 0;  // consecutive, starts at 1
@@ -41,10 +44,13 @@ struct TimelineEntry {
   // its change is its duration.
   std::vector<Told> told{};
   // The number of entries that this one combines. They differ only in their times. `number` is that
-  // of the first one, and `lasted` is the total.
+  // of the first one, and `lasted`, `times` and `sent` are totals.
   std::uint64_t count = 1;
   bool operator==(const TimelineEntry&) const = default;
 };
+
+// The change of this kind in the entry, or null.
+[[nodiscard]] const Told* find_told(const TimelineEntry& entry, ChangeKind kind);
 
 // Since when something is true. If `exact` is false, it may have begun earlier.
 struct Since {
@@ -56,9 +62,10 @@ struct Since {
 class Timeline {
  public:
   static constexpr std::size_t most_entries = 256;
-  static constexpr std::size_t most_subjects = 16;           // nodes or links of a change
-  static constexpr std::size_t most_subjects_in_all = 1024;  // beyond, the oldest entries go
-  static constexpr std::size_t most_name_bytes = 96;         // what is longer is cut
+  static constexpr std::size_t most_subjects = 16;              // nodes or links of a change
+  static constexpr std::size_t most_subjects_in_all = 1024;     // beyond, the oldest entries go
+  static constexpr std::size_t most_name_bytes = 96;            // what is longer is cut
+  static constexpr Duration longest = std::chrono::years{200};  // of `lasted`
 
   explicit Timeline(SteadyTime begun) : begun_{begun}, unknown_since_{begun} {}
 
@@ -67,6 +74,9 @@ class Timeline {
   enum class Place { new_entry, newest_entry };
   void note(const std::vector<Change>& changes, const ClusterState& after, SteadyTime now,
             Place place);
+  // Adds one change as it is, for example from the record. It begins a new entry if the newest one
+  // already has a change of its kind.
+  void add(Told told, Place place);
 
   // The entries, oldest first; no pointer is null. Copies of the timeline share them, because each
   // event makes a copy.

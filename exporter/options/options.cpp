@@ -27,8 +27,9 @@ constexpr milliseconds shortest_poll{100};
 constexpr milliseconds longest = std::chrono::days{365};
 
 // Paths that the exporter uses for something else.
-constexpr std::array<std::string_view, 6> taken_paths{
-    "/", "/-/healthy", "/-/ready", "/api/v1/may-stop", "/api/v1/status", "/runbook"};
+constexpr std::array<std::string_view, 7> taken_paths{
+    "/",       "/-/healthy", "/-/ready", "/api/v1/may-stop", "/api/v1/report", "/api/v1/status",
+    "/runbook"};
 
 struct Unit {
   std::string_view name;
@@ -137,9 +138,10 @@ void check_agreement(const Options& options) {
                      poll_interval_flag);
   }
   // Each gives the exit status another meaning.
-  if (std::ranges::count(std::array{options.once, options.may_stop.has_value(), options.healthy},
-                         true) > 1) {
-    throw UsageError("only one of --once, --may-stop and --healthy may be given");
+  if (std::ranges::count(
+          std::array{options.once, options.may_stop.has_value(), options.healthy, options.report},
+          true) > 1) {
+    throw UsageError("only one of --once, --may-stop, --healthy and --report may be given");
   }
   if (options.healthy &&
       std::ranges::find(options.listen_addresses, 0, &web::ListenAddress::port) !=
@@ -263,6 +265,10 @@ void describe(CLI::App& app, Options& options) {
       "If corosync sends nothing for this long, its state counts as unknown. At least twice the "
       "poll interval. Default: 15s",
       [&](const auto& value) { options.stale_after = parse_duration(value); });
+  add(app, "--storage.path", "DIR",
+      "Directory of the record of events, which survives a reset of the machine. Default: "
+      "$STATE_DIRECTORY; without it, nothing is stored",
+      [&](const auto& value) { options.storage_path = value; });
   add(app, "--log.level", "LEVEL", "debug, info, warn or error. Default: info",
       [&](const auto& value) { options.log_level = parse_level(value); });
   add(app, "--log.format", "FORMAT", "logfmt or json. Default: logfmt",
@@ -278,6 +284,9 @@ void describe(CLI::App& app, Options& options) {
       "--healthy", options.healthy,
       "Check that the exporter with the same flags on this machine answers, and exit: status 0 if "
       "yes, 1 if no. Needs no password and no certificate.");
+  app.add_flag("--report", options.report,
+               "Print the record in --storage.path as text, and exit. Needs neither corosync nor a "
+               "running exporter.");
   app.footer("A DURATION has the same format as in Prometheus: 500ms, 5s, 1m30s.");
 }
 
@@ -298,6 +307,14 @@ void refuse_empty_values(std::span<const char* const> arguments) {
 }
 
 }  // namespace
+
+std::optional<std::filesystem::path> storage_directory(const Options& options,
+                                                       const char* state_directory) {
+  // If a unit has several directories, colons separate them.
+  const std::string_view all = state_directory != nullptr ? state_directory : "";
+  const std::string_view first = all.substr(0, all.find(':'));
+  return options.storage_path || first.empty() ? options.storage_path : first;
+}
 
 std::variant<Options, Information> parse(int argc, const char* const* argv) {
   refuse_empty_values({argv, static_cast<std::size_t>(argc)});

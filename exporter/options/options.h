@@ -27,10 +27,12 @@ struct Options {
   bool process = true;
   std::chrono::milliseconds poll_interval = std::chrono::seconds{5};
   std::chrono::milliseconds stale_after = std::chrono::seconds{15};
+  std::optional<std::filesystem::path> storage_path{};  // as given; see storage_directory
   LogLevel log_level = LogLevel::info;
   LogFormat log_format = LogFormat::logfmt;
   bool once = false;
   bool healthy = false;
+  bool report = false;
   // The nodes that the question is about, by name or id. If the list is empty, it is about this
   // node.
   std::optional<std::vector<std::string>> may_stop{};
@@ -47,6 +49,11 @@ class UsageError : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
 };
+
+// The directory of the record, or empty if nothing is stored. `state_directory`: the value of
+// systemd's variable STATE_DIRECTORY, or null.
+[[nodiscard]] std::optional<std::filesystem::path> storage_directory(const Options& options,
+                                                                     const char* state_directory);
 
 // Throws UsageError. REQUIRES: the arguments of main.
 [[nodiscard]] std::variant<Options, Information> parse(int argc, const char* const* argv);

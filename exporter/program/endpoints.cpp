@@ -3,15 +3,18 @@
 
 #include <chrono>
 #include <random>
+#include <stdexcept>
 #include <string_view>
 #include <thread>
 #include <utility>
 
 #include "base/clock.h"
+#include "base/utf8.h"
 #include "base/version.h"
 #include "exposition/process.h"
 #include "model/foretell.h"
 #include "model/view.h"
+#include "program/report.h"
 #include "status/json.h"
 #include "status/page.h"
 #include "status/runbook.h"
@@ -63,6 +66,9 @@ web::Response metrics(const EndpointData& data, exposition::Renderer& renderer,
     self.web_config = {.last_reload_succeeded = reloads->last_succeeded,
                        .reload_failures = reloads->failures};
   }
+  if (data.recorder != nullptr) {
+    self.storage = data.recorder->storage(now);
+  }
   const std::string of_process = process != nullptr ? process->at(now) : "";
   const bool is_gzip = web::gzip_by(request.accept_encoding) != web::Gzip::unwanted;
   return {.content_type = exposition_type,
@@ -88,7 +94,11 @@ web::Response ready(const EndpointData& data) {
 status::Status status_now(const EndpointData& data) {
   const auto snapshot = newest(data);
   const auto waiting_since = data.waiting_since();
-  return status::status_of(*snapshot, current_moment(), waiting_since);
+  status::Status status = status::status_of(*snapshot, current_moment(), waiting_since);
+  if (data.recorder != nullptr) {
+    add_storage(status, data.recorder->storage(status.now.steady));
+  }
+  return status;
 }
 
 web::Response json(int status, std::string body) {
@@ -130,6 +140,20 @@ web::Response may_stop(const EndpointData& data, std::string_view query) {
   } catch (const model::NoSuchMember& error) {
     return json(web::not_found, status::may_stop_error(error.what()));
   }
+}
+
+web::Response report(const EndpointData& data) {
+  if (data.recorder == nullptr) {
+    return {.status = web::not_found,
+            .body = "Nothing is stored: start the exporter with --storage.path.\n"};
+  }
+  status::Report report;
+  try {
+    data.recorder->read(into(report));
+  } catch (const std::runtime_error& error) {
+    return {.status = service_unavailable, .body = "No report: " + printable(error.what()) + ".\n"};
+  }
+  return {.body = report.text(), .headers = {{"Cache-Control", "no-store"}}};
 }
 
 // Cannot be guessed, and is different each time.
@@ -188,6 +212,7 @@ std::vector<web::Route> endpoints(const Options& options, const EndpointData& da
        .handler = [&data](const web::Request&) { return status_document(data); }},
       {.path = "/api/v1/may-stop",
        .handler = [&data](const web::Request& request) { return may_stop(data, request.query); }},
+      {.path = "/api/v1/report", .handler = [&data](const web::Request&) { return report(data); }},
       {.path = "/runbook", .handler = [&data](const web::Request&) { return runbook(data); }},
       {.path = "/-/healthy",
        .handler = [](const web::Request&) { return web::Response{.body = "Healthy.\n"}; }},

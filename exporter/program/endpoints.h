@@ -12,6 +12,7 @@
 #include "model/cluster_state.h"
 #include "model/snapshot.h"
 #include "options/options.h"
+#include "record/recorder.h"
 #include "web/live_config.h"
 #include "web/request_counter.h"
 #include "web/routes.h"
@@ -24,6 +25,7 @@ struct EndpointData {
   const web::RequestCounter& requests;
   const web::LiveConfig& web_config;
   std::function<std::optional<SteadyTime>()> waiting_since;  // of the current call to corosync
+  record::Recorder* recorder = nullptr;                      // null if nothing is stored
 };
 
 // `data` must outlive the routes. The routes keep `renderer` alive.

@@ -11,6 +11,8 @@
 #include <exception>
 #include <iostream>
 #include <memory>
+#include <optional>
+#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <system_error>
@@ -28,6 +30,9 @@
 #include "model/view.h"
 #include "options/options.h"
 #include "program/endpoints.h"
+#include "program/recording.h"
+#include "program/report.h"
+#include "record/directory.h"
 #include "status/may_stop.h"
 #include "status/words.h"
 #include "system/event_loop.h"
@@ -47,8 +52,9 @@ constexpr int exit_must_not = 1;  // --may-stop: quorum would be lost
 constexpr int exit_usage = 2;
 constexpr int exit_unknown = 3;  // for example, not connected to corosync
 
-// SIGTERM ends the program within a second, whatever corosync does.
+// SIGTERM ends the program within a second, whatever corosync and the disk do.
 constexpr std::chrono::milliseconds patience{500};
+constexpr std::chrono::milliseconds disk_patience{800};
 
 // HTTP handlers take about a millisecond. One that takes this long hangs.
 constexpr std::chrono::seconds handler_patience{30};
@@ -108,18 +114,37 @@ void end(watch::Watcher& watcher, int status) {
   }
 }
 
-// Runs until a signal arrives. Ends cleanly even if the loop fails.
-int run(EventLoop& loop, watch::Watcher& watcher, const ServiceManager& manager) {
-  int status = EXIT_SUCCESS;
+// Runs until a signal arrives, or the loop fails. Returns the exit status.
+int run(EventLoop& loop) {
   try {
     loop.run();
+    return EXIT_SUCCESS;
   } catch (const std::exception& error) {
     complain(error);
-    status = exit_failure;
+    return exit_failure;
   }
-  manager.stopping();
-  end(watcher, status);
-  return status;
+}
+
+// Like end(watcher, status), and also for the recorder's thread, which may wait for the disk. The
+// kernel may then keep the process and its descriptors until the disk answers, so the server gives
+// up its port before.
+void end(watch::Watcher& watcher, Recording& recording, std::optional<web::Server>& server,
+         int status) {
+  const SteadyTime until = current_moment().steady + disk_patience;
+  recording.finish();
+  const bool has_watcher_ended = watcher.stop(patience);
+  if (!recording.recorder().wait(until)) {
+    server.reset();
+    _exit(status);
+  }
+  if (!has_watcher_ended) {
+    _exit(status);
+  }
+}
+
+std::optional<std::filesystem::path> storage_of(const Options& options) {
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): nothing changes the environment
+  return storage_directory(options, std::getenv("STATE_DIRECTORY"));
 }
 
 bool answers(const web::Server& server) {
@@ -145,8 +170,15 @@ int serve(const Options& options, const Logger& log) {
        .timeline = std::make_shared<const model::Timeline>(begun.steady)}};
   EventLoop loop;
   loop.on_signal(SIGHUP, [&web_config] { web_config.reread(); });
+  std::optional<Recording> recording;
+  if (const auto directory = storage_of(options)) {
+    recording.emplace(*directory, loop, newest, log);
+  }
   std::string told;
   watch::Watcher watcher{loop, timing(options), groups(options), log, [&](model::Snapshot fresh) {
+                           if (recording) {
+                             recording->take(fresh);
+                           }
                            if (auto brief = status::in_brief(fresh.state, current_moment().steady);
                                brief != told && manager.describe(brief)) {
                              told = std::move(brief);
@@ -158,20 +190,35 @@ int serve(const Options& options, const Logger& log) {
   const EndpointData data{.newest = newest,
                           .requests = requests,
                           .web_config = web_config,
-                          .waiting_since = [&watcher] {
-                            const auto waiting = watcher.waiting();
-                            return waiting ? std::optional{waiting->since} : std::nullopt;
-                          }};
-  const web::Server server{
+                          .waiting_since =
+                              [&watcher] {
+                                const auto waiting = watcher.waiting();
+                                return waiting ? std::optional{waiting->since} : std::nullopt;
+                              },
+                          .recorder = recording ? &recording->recorder() : nullptr};
+  std::optional<web::Server> server{
+      std::in_place,
       options.listen_addresses,
-      endpoints(options, data, std::make_shared<exposition::Renderer>(build())), web_config,
-      requests, log};
+      endpoints(options, data, std::make_shared<exposition::Renderer>(build())),
+      web_config,
+      requests,
+      log};
 
   stop_on_signals(loop);
-  const Watchdog watchdog{loop, manager, [&server] { return answers(server); }};
+  const Watchdog watchdog{loop, manager, [&server] { return answers(*server); }};
   manager.ready();
+  if (recording) {
+    recording->start();
+  }
   watcher.start();
-  return run(loop, watcher, manager);
+  const int status = run(loop);
+  manager.stopping();
+  if (recording) {
+    end(watcher, *recording, server, status);
+  } else {
+    end(watcher, status);
+  }
+  return status;
 }
 
 // Returns false if the text could not be written, for example because the disk is full.
@@ -181,6 +228,21 @@ bool print(std::string_view text) {
     std::cerr << "corosync-exporter: cannot write to stdout\n";
   }
   return std::cout.good();
+}
+
+int print_report(const Options& options) {
+  const auto directory = storage_of(options);
+  if (!directory) {
+    throw UsageError{
+        "--report needs --storage.path; the service of the packages uses "
+        "/var/lib/prometheus-corosync-exporter"};
+  }
+  if (record::segments_in(*directory).empty()) {
+    throw std::runtime_error{directory->string() + " has no record"};
+  }
+  status::Report report;
+  record::read_record(*directory, into(report));
+  return print(report.text()) ? EXIT_SUCCESS : exit_failure;
 }
 
 // Connects and waits until the state is known, but not for longer than stale_after. Then calls
@@ -264,6 +326,9 @@ int main(int argc, char** argv) {
     if (options.healthy) {
       web::check_health(options.listen_addresses);
       return EXIT_SUCCESS;
+    }
+    if (options.report) {
+      return print_report(options);
     }
     if (options.may_stop) {
       return print_may_stop(options, quiet);

@@ -2,7 +2,6 @@
 #include "status/change_words.h"
 
 #include <algorithm>
-#include <array>
 #include <vector>
 
 #include "status/words.h"
@@ -65,6 +64,35 @@ std::string lasted(const Change& change, bool often) {
   return duration_text(change.lasted.value_or(Duration::zero())) + (often ? " in total" : "");
 }
 
+// " 3 times", or nothing for one time.
+std::string how_often(const Change& change) {
+  const std::uint64_t times = change.times.value_or(1);
+  return times == 1 ? "" : " " + std::to_string(times) + " times";
+}
+
+// "its links went down and the token was lost". Empty if there was no sign.
+std::string signs(const Told& departure) {
+  const Signs& seen = *departure.change.signs;
+  std::vector<std::string> texts;
+  if (seen.links_down == true) {
+    const bool one = departure.names.size() + departure.more == 1;
+    texts.emplace_back(one ? "its links went down" : "their links went down");
+  }
+  if (seen.token_lost) {
+    texts.emplace_back("the token was lost");
+  }
+  if (seen.consensus_timed_out) {
+    texts.emplace_back("the consensus timed out");
+  }
+  return listed(texts, texts.size());
+}
+
+// The words after "node2 left".
+std::string how_they_left(const Told& departure) {
+  const std::string seen = signs(departure);
+  return seen.empty() ? ", with no lost token seen here" : " after " + seen;
+}
+
 std::string phrase(const Told& told, std::optional<Duration> loss_so_far, bool often) {
   const Change& change = told.change;
   switch (change.kind) {
@@ -117,44 +145,44 @@ std::string phrase(const Told& told, std::optional<Duration> loss_so_far, bool o
       return "the system clock was set forward by " + lasted(change, often);
     case ChangeKind::clock_put_back:
       return "the system clock was set back by " + lasted(change, often);
+    case ChangeKind::token_lost:
+      return "token lost" + how_often(change);
+    case ChangeKind::consensus_timed_out:
+      return "consensus timed out" + how_often(change);
+    case ChangeKind::departure_observed: {
+      const std::string seen = signs(told);
+      return "before " + nodes(told) + " left, " +
+             (seen.empty() ? "no lost token was seen here" : seen);
+    }
+    case ChangeKind::scheduling_pause:
+      return "corosync got no CPU time for " + lasted(change, often || change.times > 1U) +
+             (change.times > 1U ? ", in " + counted(*change.times, "pause") : "");
+    case ChangeKind::links_flapped:
+      return links(told) + " went down and up again" +
+             (change.times > told.names.size() + told.more ? how_often(change) : "");
+    case ChangeKind::retransmits:
+      return "this node sent " + counted(*change.times, "message") + " again, and " +
+             counted(*change.sent, "new one") + ", within " + lasted(change, often) +
+             " (the sender counts retransmits, not the node that misses them)";
+    case ChangeKind::slow_sync:
+      return "the sync of the new membership took " + lasted(change, often);
+    case ChangeKind::reloaded:
+      return "corosync reloaded its configuration";
+    case ChangeKind::reload_failed:
+      return "corosync could not apply the new corosync.conf";
+    case ChangeKind::exporter_started:
+      return "the exporter started";
+    case ChangeKind::exporter_stopped:
+      return "the exporter stopped";
+    case ChangeKind::exporter_killed:
+      return "the exporter ended without a clean stop; the machine kept running";
+    case ChangeKind::host_reset:
+      return "last entry before this machine stopped without a shutdown";
+    case ChangeKind::entries_dropped:
+      return "the record lacks " + std::to_string(*change.times) +
+             " of the next entries: the disk did not take them";
   }
   return "";
-}
-
-struct ChangeRow {
-  ChangeKind kind;
-  std::string_view name;
-  Weight weight;
-};
-constexpr std::array<ChangeRow, 22> change_table{{
-    {ChangeKind::connected, "connected", Weight::good},
-    {ChangeKind::connection_failed, "connection_failed", Weight::warning},
-    {ChangeKind::disconnected, "disconnected", Weight::warning},
-    {ChangeKind::fell_silent, "fell_silent", Weight::warning},
-    {ChangeKind::answers_again, "answers_again", Weight::good},
-    {ChangeKind::nodes_left, "nodes_left", Weight::warning},
-    {ChangeKind::nodes_joined, "nodes_joined", Weight::good},
-    {ChangeKind::nodes_added, "nodes_added", Weight::info},
-    {ChangeKind::nodes_removed, "nodes_removed", Weight::info},
-    {ChangeKind::quorum_lost, "quorum_lost", Weight::critical},
-    {ChangeKind::quorum_regained, "quorum_regained", Weight::good},
-    {ChangeKind::source_failed, "source_failed", Weight::warning},
-    {ChangeKind::source_recovered, "source_recovered", Weight::good},
-    {ChangeKind::links_down, "links_down", Weight::warning},
-    {ChangeKind::links_up, "links_up", Weight::good},
-    {ChangeKind::mtu_fell, "mtu_fell", Weight::warning},
-    {ChangeKind::mtu_rose, "mtu_rose", Weight::good},
-    {ChangeKind::device_votes, "device_votes", Weight::good},
-    {ChangeKind::device_silent, "device_silent", Weight::warning},
-    {ChangeKind::expected_votes, "expected_votes_changed", Weight::info},
-    {ChangeKind::clock_put_forward, "clock_put_forward", Weight::info},
-    {ChangeKind::clock_put_back, "clock_put_back", Weight::info},
-}};
-
-static_assert(change_table.size() == static_cast<std::size_t>(ChangeKind::clock_put_back) + 1);
-
-const ChangeRow& row_of(ChangeKind kind) {
-  return *std::ranges::find(change_table, kind, &ChangeRow::kind);
 }
 
 bool begins_with_its_nodes(ChangeKind kind) {
@@ -162,35 +190,37 @@ bool begins_with_its_nodes(ChangeKind kind) {
          kind == ChangeKind::nodes_removed;
 }
 
+// Whether the words about how nodes left already say this.
+bool is_said_by(const Told& departure, ChangeKind kind) {
+  return kind == ChangeKind::departure_observed || kind == ChangeKind::token_lost ||
+         kind == ChangeKind::consensus_timed_out ||
+         (kind == ChangeKind::links_down && departure.change.signs->links_down == true);
+}
+
+// The observations about the nodes that left in this entry, or null.
+const Told* departure_in(const TimelineEntry& entry) {
+  return find_told(entry, ChangeKind::nodes_left) != nullptr
+             ? find_told(entry, ChangeKind::departure_observed)
+             : nullptr;
+}
+
 // A change of quorum is the most important one for a reader, in both directions.
 int rank(const Told& told) {
   constexpr int above_all = 100;
   return told.change.kind == ChangeKind::quorum_regained
              ? above_all
-             : static_cast<int>(row_of(told.change.kind).weight);
+             : static_cast<int>(weight_of(told.change.kind));
 }
 
 }  // namespace
-
-std::string_view name_of(Weight weight) {
-  switch (weight) {
-    case Weight::good:
-      return "good";
-    case Weight::info:
-      return "info";
-    case Weight::warning:
-      return "warning";
-    case Weight::critical:
-      return "critical";
-  }
-  return "";
-}
 
 const Told& headline(const TimelineEntry& entry) {
   return *std::ranges::max_element(entry.told, {}, rank);
 }
 
-Weight weight_of(const TimelineEntry& entry) { return row_of(headline(entry).change.kind).weight; }
+Weight weight_of(const TimelineEntry& entry) { return weight_of(headline(entry).change.kind); }
+
+std::string in_words(const Told& told) { return phrase(told, std::nullopt, false); }
 
 std::string sentence(const TimelineEntry& entry, std::optional<Duration> loss_so_far) {
   const Told& first = headline(entry);
@@ -199,9 +229,14 @@ std::string sentence(const TimelineEntry& entry, std::optional<Duration> loss_so
     nodes_told += is_membership(told.change.kind) ? told.change.nodes.size() : 0;
   }
   const bool often = entry.count > 1;
-  std::string text = phrase(first, loss_so_far, often);
+  const Told* const departure = departure_in(entry);
+  const auto words = [&](const Told& told) {
+    const bool has_signs = departure != nullptr && told.change.kind == ChangeKind::nodes_left;
+    return phrase(told, loss_so_far, often) + (has_signs ? how_they_left(*departure) : "");
+  };
+  std::string text = words(first);
   for (const Told& told : entry.told) {
-    if (&told == &first) {
+    if (&told == &first || (departure != nullptr && is_said_by(*departure, told.change.kind))) {
       continue;
     }
     // An entry contains links and nodes together only if these are the links to these nodes.
@@ -209,7 +244,7 @@ std::string sentence(const TimelineEntry& entry, std::optional<Duration> loss_so
       text += nodes_told == 1 ? "; links to it " : "; links to them ";
       text += told.change.kind == ChangeKind::links_down ? "down" : "up";
     } else {
-      text += "; " + phrase(told, loss_so_far, often);
+      text += "; " + words(told);
     }
   }
   if (often) {
@@ -222,7 +257,5 @@ std::string sentence(const TimelineEntry& entry, std::optional<Duration> loss_so
   }
   return text;
 }
-
-std::string_view name_of(ChangeKind kind) { return row_of(kind).name; }
 
 }  // namespace corosync_exporter::status

@@ -1,29 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
-// The entries of the timeline in English, for the page and for the JSON. Pure.
+// The entries of the timeline in English, for the page, the JSON and the report. Pure.
 #pragma once
 
 #include <optional>
 #include <string>
-#include <string_view>
 
 #include "model/timeline.h"
 
 namespace corosync_exporter::status {
 
-// How serious a change is, from good to critical.
-enum class Weight { good, info, warning, critical };
-[[nodiscard]] std::string_view name_of(Weight weight);
-[[nodiscard]] Weight weight_of(const model::TimelineEntry& entry);
+[[nodiscard]] model::Weight weight_of(const model::TimelineEntry& entry);
 
 // The most important change of the entry. If there are several, the first of them.
 [[nodiscard]] const model::Told& headline(const model::TimelineEntry& entry);
+
+// One change, as a part of a sentence: "link 0 to node2 down".
+[[nodiscard]] std::string in_words(const model::Told& told);
 
 // The entry as a sentence without its full stop, beginning with the most important change: "Quorum
 // lost for 4.03 s; node2 and node3 left", or "12 times: node2 left". `loss_so_far`: the duration of
 // a loss of quorum that is not over yet.
 [[nodiscard]] std::string sentence(const model::TimelineEntry& entry,
                                    std::optional<Duration> loss_so_far = std::nullopt);
-
-[[nodiscard]] std::string_view name_of(model::ChangeKind kind);
 
 }  // namespace corosync_exporter::status

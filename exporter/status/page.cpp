@@ -14,6 +14,7 @@
 #include "status/elements.h"
 #include "status/html.h"
 #include "status/may_stop.h"
+#include "status/reset_card.h"
 #include "status/shell.h"
 #include "status/timeline_card.h"
 #include "status/words.h"
@@ -650,7 +651,8 @@ Html content(const Status& status, const PageFrame& frame) {
   html << "<main id='status' class='" << name_of(status.verdict) << "' data-version='"
        << frame.version << "' data-title='" << title(status) << "' data-icon='"
        << look_of(status.verdict).favicon << "'>" << verdict(status) << votes(status)
-       << warnings(status) << nodes(status) << timeline_card(status) << facts(status) << "</main>";
+       << warnings(status) << reset_card(status) << nodes(status) << timeline_card(status)
+       << facts(status) << "</main>";
   return html;
 }
 

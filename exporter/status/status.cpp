@@ -127,7 +127,7 @@ struct WarningRow {
   std::string_view name;
   std::string_view alert;
 };
-constexpr std::array<WarningRow, 15> warning_table{{
+constexpr std::array<WarningRow, 16> warning_table{{
     {WarningKind::waiting_for_all, "waiting_for_all", "CorosyncWaitingForAll"},
     {WarningKind::sync_in_progress, "sync_in_progress", ""},
     {WarningKind::no_vote_to_spare, "no_vote_to_spare", "CorosyncQuorumAtRisk"},
@@ -142,6 +142,7 @@ constexpr std::array<WarningRow, 15> warning_table{{
     {WarningKind::reload_failed, "reload_failed", "CorosyncReloadFailed"},
     {WarningKind::network_fault, "network_fault", "CorosyncNetworkFault"},
     {WarningKind::scheduling_pause, "scheduling_pause", "CorosyncSchedulingPauses"},
+    {WarningKind::storage_fails, "storage_fails", "CorosyncStorageFails"},
     {WarningKind::source_failing, "source_failing", "CorosyncReadingFails"},
 }};
 
@@ -426,6 +427,22 @@ Status status_of(const Snapshot& snapshot, Moment now, std::optional<SteadyTime>
   }
   status.warnings = warnings_of(status, view);
   return status;
+}
+
+void add_storage(Status& status, Storage storage) {
+  constexpr auto stalled = 10s;
+  if (storage.up == false || storage.unsynced >= stalled) {
+    status.warnings.push_back(
+        {.kind = WarningKind::storage_fails,
+         .message = "The newest events would not survive a reset: " +
+                    (storage.up == false ? storage.problem : "the disk does not answer")});
+    std::ranges::stable_sort(status.warnings, {}, &Warning::kind);
+  }
+  status.storage = std::move(storage);
+}
+
+const History* history_of(const Status& status) {
+  return status.storage ? status.storage->history.get() : nullptr;
 }
 
 VotesView view_of(const Votes& votes, std::optional<std::uint32_t> device_cast) {

@@ -16,6 +16,7 @@
 
 #include "model/cluster_state.h"
 #include "model/foretell.h"
+#include "model/history.h"
 #include "model/snapshot.h"
 #include "model/timeline.h"
 #include "model/view.h"
@@ -99,6 +100,7 @@ enum class WarningKind {
   expected_votes_differ,
   reload_failed,
   scheduling_pause,
+  storage_fails,
   source_failing
 };
 [[nodiscard]] std::string_view name_of(WarningKind kind);
@@ -153,12 +155,19 @@ struct Status {
 
   std::uint64_t quorum_losses = 0;
   Duration without_quorum{};
+  std::optional<model::Storage> storage{};  // empty if nothing is stored
 };
 
 // `waiting_since`: of the current call to corosync, if there is one.
 // REQUIRES: `snapshot.timeline` is not null.
 [[nodiscard]] Status status_of(const model::Snapshot& snapshot, Moment now,
                                std::optional<SteadyTime> waiting_since = {});
+
+// Adds the record, and a warning if it fails.
+void add_storage(Status& status, model::Storage storage);
+
+// Null if nothing is stored, or the record has not been read.
+[[nodiscard]] const model::History* history_of(const Status& status);
 
 // Calls `tell` for each entry of the timeline, newest first. The second argument is the duration of
 // the loss of quorum in this entry, if that loss is not over yet.

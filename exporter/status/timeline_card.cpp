@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "status/timeline_card.h"
 
+#include <algorithm>
+
 #include "status/change_words.h"
 #include "status/elements.h"
 
@@ -12,21 +14,20 @@ namespace {
 
 constexpr std::size_t entries_in_sight = 12;  // the others are folded
 
-Html timeline_entry(const TimelineEntry& entry, const Status& status,
-                    std::optional<Duration> loss_so_far) {
+// `now`: on the clock that the entry's times are on.
+Html timeline_entry(const TimelineEntry& entry, Moment now, std::optional<Duration> loss_so_far) {
   const Told& first = headline(entry);
   const SteadyTime at = entry.count > 1 ? first.last : first.at;
   const std::string_view weight = name_of(weight_of(entry));
   Html html;
-  html << "<li class='" << weight << "'>" << time_element(first.at, status.now) << icon(weight)
+  html << "<li class='" << weight << "'>" << time_element(first.at, now) << icon(weight)
        << "<span class='what'>" << sentence(entry) << "</span><span class='ago'>";
   if (loss_so_far) {
-    html << "for " << age_element(status.now.steady - *loss_so_far, status.now) << " so far";
+    html << "for " << age_element(now.steady - *loss_so_far, now) << " so far";
   } else if (entry.count > 1) {
-    html << "last " << time_element(at, status.now) << ", " << age_element(at, status.now)
-         << " ago";
+    html << "last " << time_element(at, now) << ", " << age_element(at, now) << " ago";
   } else {
-    html << age_element(at, status.now) << " ago";
+    html << age_element(at, now) << " ago";
   }
   html << "</span></li>";
   return html;
@@ -38,20 +39,30 @@ Html timeline_card(const Status& status) {
   std::size_t count = 0;
   Html newest;
   Html older;
-  for_each_newest_first(
-      status, [&](const TimelineEntry& entry, std::optional<Duration> loss_so_far) {
-        (count < entries_in_sight ? newest : older) << timeline_entry(entry, status, loss_so_far);
-        ++count;
-      });
+  const auto show = [&](const Html& item) {
+    (count++ < entries_in_sight ? newest : older) << item;
+  };
+  for_each_newest_first(status, [&](const TimelineEntry& entry, std::optional<Duration> so_far) {
+    show(timeline_entry(entry, status.now, so_far));
+  });
+  const History* const history = history_of(status);
+  if (history != nullptr) {
+    const Moment now{.steady = on_record_clock(status.now.system), .system = status.now.system};
+    std::for_each(history->earlier.rbegin(), history->earlier.rend(),
+                  [&](const auto& entry) { show(timeline_entry(*entry, now, std::nullopt)); });
+  }
   Html html;
   html << "<section class='timeline card'><h2>Events</h2><ol>" << newest << "</ol>";
   if (count > entries_in_sight) {
     html << "<details><summary>" << count - entries_in_sight << " earlier</summary><ol>" << older
          << "</ol></details>";
   }
-  html << "<p class='begun'>" << (status.timeline->entries().empty() ? "Nothing yet. " : "")
-       << "Watching since " << time_element(status.timeline->begun(), status.now)
-       << "</p></section>";
+  html << "<p class='begun'>" << (count == 0 ? "Nothing yet. " : "") << "Watching since "
+       << time_element(status.timeline->begun(), status.now);
+  if (history != nullptr) {
+    html << ". <a class='act' href='api/v1/report'>Report of the whole record</a>";
+  }
+  html << "</p></section>";
   return html;
 }
 

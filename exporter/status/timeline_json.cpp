@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "status/timeline_json.h"
 
+#include <algorithm>
+#include <string>
+#include <utility>
+
 #include "status/change_words.h"
 
 namespace corosync_exporter::status {
@@ -39,6 +43,13 @@ Json event(const Told& told, Moment now) {
     object["from_bytes"] = change.mtu_bytes->first;
     object["to_bytes"] = change.mtu_bytes->second;
   }
+  add(object, "times", change.times);
+  add(object, "sent", change.sent);
+  if (const auto& signs = change.signs) {
+    add(object, "links_down", signs->links_down);
+    object["token_lost"] = signs->token_lost;
+    object["consensus_timed_out"] = signs->consensus_timed_out;
+  }
   add(object, "source", change.source);
   add(object, "failure", change.failure);
   return object;
@@ -59,6 +70,37 @@ Json entry(const TimelineEntry& entry, std::optional<Duration> loss_so_far, Mome
   return object;
 }
 
+Json storage_object(const Storage& storage) {
+  Json object = Json::object();
+  add(object, "up", storage.up);
+  if (!storage.problem.empty()) {
+    object["problem"] = storage.problem;
+  }
+  object["unsynced_seconds"] = value(storage.unsynced);
+  object["dropped_entries"] = storage.dropped;
+  return object;
+}
+
+void add_history(Json& answer, const History& history) {
+  for (const QuorumState state : quorum_states) {
+    answer["resets"][std::string{name_of(state)}] = count_of(history.resets, state);
+  }
+  if (const auto& newest = history.resets.newest) {
+    Json reset{{"last_entry", value(newest->last_entry.at)},
+               {"detected", value(newest->detected)},
+               {"quorum", name_of(newest->last_entry.quorum)}};
+    add(reset, "lost_seconds", newest->last_entry.lost_for);
+    reset["before"] =
+        list(history.before_reset, [](const Told& told) { return event(told, record_clock); });
+    answer["last_reset"] = std::move(reset);
+  }
+  Json earlier = Json::array();
+  std::for_each(history.earlier.rbegin(), history.earlier.rend(), [&](const auto& one) {
+    earlier.push_back(entry(*one, std::nullopt, record_clock));
+  });
+  answer["earlier_changes"] = std::move(earlier);
+}
+
 }  // namespace
 
 void add_timeline(Json& answer, const Status& status) {
@@ -66,6 +108,12 @@ void add_timeline(Json& answer, const Status& status) {
   for_each_newest_first(status, [&](const TimelineEntry& one, std::optional<Duration> so_far) {
     answer["changes"].push_back(entry(one, so_far, status.now));
   });
+  if (status.storage) {
+    answer["storage"] = storage_object(*status.storage);
+  }
+  if (const History* const history = history_of(status)) {
+    add_history(answer, *history);
+  }
 }
 
 }  // namespace corosync_exporter::status

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The events in the status as JSON. Pure.
+// The events and the record in the status as JSON. Pure.
 #pragma once
 
 #include "status/json_values.h"

@@ -88,6 +88,15 @@ void log_mtu(const Logger& log, std::string_view message, const Change& change,
                      {"to_bytes", change.mtu_bytes->second}});
 }
 
+void log_departure(const Logger& log, const Change& change, const ClusterState& now) {
+  const Signs& signs = *change.signs;
+  const std::string_view links = !signs.links_down ? "unknown" : *signs.links_down ? "down" : "up";
+  log.info("observed before nodes left", {{"nodes", names(change.nodes, now)},
+                                          {"links", links},
+                                          {"token_lost", signs.token_lost},
+                                          {"consensus_timed_out", signs.consensus_timed_out}});
+}
+
 }  // namespace
 
 void log_change(const Logger& log, const Change& change, const ClusterState& now) {
@@ -145,6 +154,37 @@ void log_change(const Logger& log, const Change& change, const ClusterState& now
                       {{"seconds", in_seconds(*change.lasted)}});
     case ChangeKind::clock_put_back:
       return log.info("the system clock was set back", {{"seconds", in_seconds(*change.lasted)}});
+    case ChangeKind::token_lost:
+      return log.warn("token lost", {{"times", *change.times}});
+    case ChangeKind::consensus_timed_out:
+      return log.warn("consensus timed out", {{"times", *change.times}});
+    case ChangeKind::departure_observed:
+      return log_departure(log, change, now);
+    case ChangeKind::scheduling_pause:
+      return log.warn("corosync got no CPU time",
+                      {{"times", *change.times}, {"seconds", in_seconds(*change.lasted)}});
+    case ChangeKind::links_flapped:
+      return log.warn("links went down and up again",
+                      {{"links", names(change.links, now)}, {"times", *change.times}});
+    case ChangeKind::retransmits:
+      return log.warn(
+          "this node sent messages again; the node that missed them does not count them",
+          {{"retransmits", *change.times},
+           {"new_messages", *change.sent},
+           {"seconds", in_seconds(*change.lasted)}});
+    case ChangeKind::slow_sync:
+      return log.warn("the sync of the new membership was slow",
+                      {{"seconds", in_seconds(*change.lasted)}});
+    case ChangeKind::reloaded:
+      return log.info("corosync reloaded its configuration");
+    case ChangeKind::reload_failed:
+      return log.warn("corosync could not apply the new corosync.conf");
+    case ChangeKind::exporter_started:
+    case ChangeKind::exporter_stopped:
+    case ChangeKind::exporter_killed:
+    case ChangeKind::host_reset:
+    case ChangeKind::entries_dropped:
+      return;  // not changes of corosync; the recorder has its own lines
   }
 }
 

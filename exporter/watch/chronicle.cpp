@@ -19,7 +19,11 @@ Chronicle::Chronicle(std::chrono::milliseconds stale_after, Moment begun, const 
 
 void Chronicle::take(Event event, Moment at) {
   look_for_step(at);
+  const std::vector<Change> symptoms = symptoms_.observe(event, state_, at.steady);
   note(apply(state_, std::move(event), at.steady), at.steady);
+  for (const Change& symptom : symptoms) {  // they need not have to do with each other
+    note({symptom}, at.steady);
+  }
   look_for_silence(at.steady);
 }
 
@@ -32,7 +36,10 @@ void Chronicle::publish() {
   if (!published_timeline_) {
     published_timeline_ = std::make_shared<const Timeline>(timeline_);
   }
-  publish_({.state = state_, .timeline = published_timeline_, .generation = ++generation_});
+  publish_({.state = state_,
+            .timeline = published_timeline_,
+            .generation = ++generation_,
+            .news = std::exchange(news_, {})});
 }
 
 void Chronicle::look_for_step(Moment now) {
@@ -51,12 +58,14 @@ void Chronicle::note(const std::vector<Change>& changes, SteadyTime now) {
   if (changes.empty()) {
     return;
   }
-  const bool same = occasion_.goes_on(changes, state_, now);
-  timeline_.note(changes, state_, now,
-                 same ? Timeline::Place::newest_entry : Timeline::Place::new_entry);
+  auto place = occasion_.goes_on(changes, state_, now) ? Timeline::Place::newest_entry
+                                                       : Timeline::Place::new_entry;
+  timeline_.note(changes, state_, now, place);
   published_timeline_.reset();
   for (const Change& change : changes) {
     log_change(log_, change, state_);
+    news_.push_back(
+        entry_of(change, std::exchange(place, Timeline::Place::newest_entry), state_, now));
   }
 }
 

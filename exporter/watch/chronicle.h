@@ -16,6 +16,7 @@
 #include "model/cluster_state.h"
 #include "model/events.h"
 #include "model/snapshot.h"
+#include "model/symptoms.h"
 #include "model/timeline.h"
 #include "watch/occasion.h"
 
@@ -47,7 +48,9 @@ class Chronicle {
   const Logger& log_;
   const Publish publish_;
   model::ClusterState state_;
+  model::Symptoms symptoms_;
   model::Timeline timeline_;
+  std::vector<model::RecordEntry> news_;                       // since the last snapshot
   Occasion occasion_;                                          // of the timeline's newest entry
   std::shared_ptr<const model::Timeline> published_timeline_;  // empty if it has changed since
   std::uint64_t generation_ = 0;

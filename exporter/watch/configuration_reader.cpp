@@ -187,6 +187,12 @@ std::optional<bool> read_last_reload(CmapReader& cmap) {
   return status == std::to_string(CS_OK) && !cmap.text_of_any("config.reload_error_message");
 }
 
+// The messages of corosync-cfgtool -R that this node has received
+// (MESSAGE_REQ_EXEC_CFG_RELOAD_CONFIG in cfg.c).
+std::optional<std::uint64_t> read_reloads(CmapReader& cmap) {
+  return cmap.number("runtime.services.cfg.3.rx");
+}
+
 Settings read_settings(CmapReader& cmap) {
   using std::chrono::milliseconds;
   return {.token_timeout = cmap.duration<milliseconds>("runtime.config.totem.token"),
@@ -194,7 +200,8 @@ Settings read_settings(CmapReader& cmap) {
           .version = cmap.number("totem.config_version"),
           .crypto = read_crypto(cmap),
           .checksum = read_checksum(cmap),
-          .last_reload_succeeded = read_last_reload(cmap)};
+          .last_reload_succeeded = read_last_reload(cmap),
+          .reloads = read_reloads(cmap)};
 }
 
 // votequorum reads the setting only when corosync starts, but a reload changes the key. If a tie
@@ -348,6 +355,12 @@ const std::vector<std::string>& ConfigurationReader::link_transports() {
   return current(link_transports_, read_link_transports);
 }
 
-const Settings& ConfigurationReader::settings() { return current(settings_, read_settings); }
+const Settings& ConfigurationReader::settings() {
+  // If corosync cannot parse corosync.conf a second time, no tracked key changes.
+  if (settings_ && settings_->last_reload_succeeded == false) {
+    settings_->reloads = read_reloads(cmap_);
+  }
+  return current(settings_, read_settings);
+}
 
 }  // namespace corosync_exporter::watch

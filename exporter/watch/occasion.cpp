@@ -11,11 +11,17 @@ namespace {
 
 // A verdict follows its node list within milliseconds. If it takes longer, it gets its own entry.
 constexpr std::chrono::seconds verdict_follows{1};
-// Reachability is read after each event, and at each poll.
-constexpr std::chrono::seconds links_follow{10};
+// Links and totem are read after each new ring, and at each poll.
+constexpr std::chrono::seconds readings_follow{10};
 
 bool is_verdict(ChangeKind kind) {
   return kind == ChangeKind::quorum_lost || kind == ChangeKind::quorum_regained;
+}
+
+// The first reading after a new ring reports these, `departure_observed` last.
+bool explains_a_departure(ChangeKind kind) {
+  return kind == ChangeKind::token_lost || kind == ChangeKind::consensus_timed_out ||
+         kind == ChangeKind::departure_observed;
 }
 
 bool tells(const std::vector<Change>& changes, ChangeKind kind) {
@@ -64,8 +70,12 @@ bool Occasion::belongs(const Change& change, const ClusterState& after, Duration
     return forming_ && after.present->verdict && after.present->verdict->ring == *forming_ &&
            since <= verdict_follows;
   }
+  if (explains_a_departure(change.kind)) {
+    return tells(changes_, ChangeKind::nodes_left) && since <= readings_follow &&
+           !tells(changes_, ChangeKind::departure_observed);
+  }
   const bool turns = change.kind == ChangeKind::links_down || change.kind == ChangeKind::links_up;
-  return turns && since <= links_follow && go_with_their_nodes(change, changes_);
+  return turns && since <= readings_follow && go_with_their_nodes(change, changes_);
 }
 
 }  // namespace corosync_exporter::watch

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Decides which changes a reader wants to see as one entry of the timeline: a new ring, the nodes
-// that left and joined with it, its quorum verdict, and the links that went down or came up with
-// these nodes.
+// that left and joined with it, its quorum verdict, the links that went down or came up with
+// these nodes, and how they left.
 //
 // Pure: time comes in as an argument. Threads: a value; the loop's.
 #pragma once

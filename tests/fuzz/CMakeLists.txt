@@ -34,5 +34,6 @@ function(add_fuzzer name)
 endfunction()
 
 add_fuzzer(cmap_keys LIBRARIES watch)
+add_fuzzer(record LIBRARIES record status)
 add_fuzzer(request LIBRARIES web)
 add_fuzzer(web_config LIBRARIES web)

@@ -46,7 +46,7 @@ function(add_unit_tests name)
   add_executable(${name} ${arg_SOURCES})
   target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
   target_compile_definitions(${name} PRIVATE
-    GOLDEN_DIRECTORY="${CMAKE_CURRENT_SOURCE_DIR}/golden")
+    GOLDEN_DIRECTORY="${PROJECT_SOURCE_DIR}/tests/unit/golden")
   target_link_libraries(${name} PRIVATE ${arg_LIBRARIES} GTest::gmock GTest::gtest_main)
   if(NOT arg_OPTIMISED)
     is_quick_to_compile(${name})

@@ -78,6 +78,13 @@ TEST(OptionsTest, MayStopIsAboutThisNodeOrTheNamedNodes) {
   EXPECT_EQ(options({"--may-stop", "--no-collector.links"}).may_stop, Nodes{});
 }
 
+TEST(OptionsTest, TheStoragePathIsTheFlagOrElseSystemdsFirstStateDirectory) {
+  EXPECT_EQ(storage_directory(options({"--storage.path=/a"}), "/b"), "/a");
+  EXPECT_EQ(storage_directory(options({}), "/b:/c"), "/b");
+  EXPECT_EQ(storage_directory(options({}), ""), std::nullopt);
+  EXPECT_EQ(storage_directory(options({}), nullptr), std::nullopt);
+}
+
 TEST(OptionsTest, AValueMayBeASeparateArgument) {
   EXPECT_EQ(options({"--web.telemetry-path", "/other"}).telemetry_path, "/other");
 }
@@ -105,8 +112,8 @@ TEST(OptionsTest, HelpNamesEveryFlagAndFitsATerminal) {
   for (const char* flag :
        {"--web.listen-address", "--web.telemetry-path", "--[no-]collector.links",
         "--[no-]collector.totem", "--[no-]collector.process", "--corosync.poll-interval",
-        "--corosync.stale-after", "--log.level", "--log.format", "--once", "--may-stop",
-        "--healthy", "--version", "--help"}) {
+        "--corosync.stale-after", "--storage.path", "--report", "--log.level", "--log.format",
+        "--once", "--may-stop", "--healthy", "--version", "--help"}) {
     EXPECT_NE(help.find(flag), std::string::npos) << flag;
   }
   for (std::size_t begin = 0; begin < help.size();) {
@@ -169,9 +176,9 @@ INSTANTIATE_TEST_SUITE_P(
         Refusal{{"--healthy", "--web.listen-address=:0"},
                 "--healthy: cannot know which port the exporter took for port 0"},
         Refusal{{"--may-stop=2,3", "--healthy"},
-                "only one of --once, --may-stop and --healthy may be given"},
+                "only one of --once, --may-stop, --healthy and --report may be given"},
         Refusal{{"--once", "--may-stop"},
-                "only one of --once, --may-stop and --healthy may be given"},
+                "only one of --once, --may-stop, --healthy and --report may be given"},
         Refusal{{"--once=perhaps"}, "Could not convert: --once = perhaps"},
         Refusal{{"--log.level"}, "--log.level: 1 required LEVEL missing"},
         Refusal{{"--log.level=", "debug"}, "--log.level= has no value"},

@@ -219,7 +219,8 @@ void PrintTo(const Settings& settings, std::ostream* out) {
   *out << "{token_timeout " << text(settings.token_timeout) << " consensus_timeout "
        << text(settings.consensus_timeout) << " version " << text(settings.version) << " crypto "
        << text(settings.crypto) << " checksum " << text(settings.checksum)
-       << " last_reload_succeeded " << text(settings.last_reload_succeeded) << "}";
+       << " last_reload_succeeded " << text(settings.last_reload_succeeded) << " reloads "
+       << text(settings.reloads) << "}";
 }
 
 void PrintTo(const Event& event, std::ostream* out) { *out << std::visit(PrintEvent{}, event); }
@@ -291,23 +292,19 @@ void PrintTo(const ClusterState& state, std::ostream* out) {
        << "\n  scheduling " << text(state.scheduling) << "\n  nodes " << text(state.nodes) << "\n";
 }
 
-void PrintTo(ChangeKind kind, std::ostream* out) {
-  constexpr std::array names{
-      "connected",         "connection_failed", "disconnected",    "fell_silent",
-      "answers_again",     "nodes_left",        "nodes_joined",    "nodes_added",
-      "nodes_removed",     "quorum_lost",       "quorum_regained", "source_failed",
-      "source_recovered",  "links_down",        "links_up",        "mtu_fell",
-      "mtu_rose",          "device_votes",      "device_silent",   "expected_votes",
-      "clock_put_forward", "clock_put_back"};
-  static_assert(names.size() == static_cast<std::size_t>(ChangeKind::clock_put_back) + 1);
-  *out << names.at(static_cast<std::size_t>(kind));
-}
+void PrintTo(ChangeKind kind, std::ostream* out) { *out << name_of(kind); }
 
 void PrintTo(const Change& change, std::ostream* out) {
   *out << text(change.kind) << "{nodes " << text(change.nodes) << " names " << text(change.names)
        << " lasted " << text(change.lasted) << " source " << text(change.source) << " failure "
        << text(change.failure) << " links " << text(change.links) << " votes " << text(change.votes)
-       << " mtu_bytes " << text(change.mtu_bytes) << "}";
+       << " mtu_bytes " << text(change.mtu_bytes) << " times " << text(change.times) << " sent "
+       << text(change.sent);
+  if (const auto& signs = change.signs) {
+    *out << " links_down " << text(signs->links_down) << " token_lost " << signs->token_lost
+         << " consensus_timed_out " << signs->consensus_timed_out;
+  }
+  *out << "}";
 }
 
 }  // namespace corosync_exporter::model

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "model/record_entry.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/utf8.h"
+#include "model/view.h"
+
+namespace corosync_exporter::model {
+namespace {
+
+std::vector<Sample::Link> worst_links(const View& view) {
+  std::vector<Sample::Link> links;
+  for (const auto& [id, node] : view.reachability()) {
+    for (const auto& [number, link] : node.links) {
+      if (link.enabled) {
+        links.push_back({.node = id,
+                         .number = number,
+                         .connected = link.connected,
+                         .latency = view.latency_of({id, number})});
+      }
+    }
+  }
+  if (links.size() > Timeline::most_subjects) {
+    std::ranges::stable_sort(links, {}, [](const Sample::Link& link) {
+      return std::pair{link.connected, -link.latency.value_or(Duration::zero())};
+    });
+    links.resize(Timeline::most_subjects);
+  }
+  return links;
+}
+
+bool is_busy(const ClusterState& state) {
+  return std::ranges::any_of(state.sources,
+                             [](const auto& source) { return source.second.interrupted; });
+}
+
+std::string short_name(std::string_view name) { return shortened(name, Timeline::most_name_bytes); }
+
+}  // namespace
+
+SteadyTime on_record_clock(SystemTime time) { return SteadyTime{time.time_since_epoch()}; }
+
+std::string_view name_of(QuorumState state) {
+  switch (state) {
+    case QuorumState::lost:
+      return "lost";
+    case QuorumState::held:
+      return "held";
+    case QuorumState::unknown:
+      return "unknown";
+  }
+  return "";
+}
+
+Stamp stamp_of(const ClusterState& state, SteadyTime now) {
+  Stamp stamp{.at = on_clock(state.clock, now)};
+  if (const auto quorate = View{state, now}.quorate()) {
+    stamp.quorum = *quorate ? QuorumState::held : QuorumState::lost;
+    stamp.lost_for = *quorate ? std::nullopt : loss_so_far(state, now);
+  }
+  return stamp;
+}
+
+Sample sample_of(const ClusterState& state, SteadyTime now) {
+  const View view{state, now};
+  Sample sample{
+      .syncing = view.syncing() == true, .busy = is_busy(state), .links = worst_links(view)};
+  if (const Membership* const membership = view.membership()) {
+    sample.members = membership->members.size();
+  }
+  if (const Votes* const votes = view.votes()) {
+    sample.votes_present = votes->present;
+    sample.votes_required = votes->required;
+    sample.votes_expected = votes->expected;
+  }
+  if (const Totem* const totem = view.totem()) {
+    sample.token_interval = totem->token_interval;
+    sample.retransmits = totem->retransmits;
+  }
+  return sample;
+}
+
+Setup updated(Setup setup, const ClusterState& state, SteadyTime now) {
+  if (!state.info || !state.local_node) {
+    return setup;
+  }
+  setup.cluster = short_name(state.info->cluster_name);
+  setup.transport = short_name(state.info->transport);
+  setup.node_id = state.local_node;
+  if (const auto self = state.nodes.find(*state.local_node); self != state.nodes.end()) {
+    setup.node = short_name(self->second.name.value_or(setup.node));
+  }
+  const auto configured = std::ranges::count_if(
+      state.nodes.map(), [](const auto& entry) { return entry.second.configured; });
+  setup.nodes = configured > 0 ? std::optional<std::uint64_t>{configured} : std::nullopt;
+  const View view{state, now};
+  if (const Totem* const totem = view.totem()) {
+    setup.token_timeout = totem->settings.token_timeout;
+    setup.consensus_timeout = totem->settings.consensus_timeout;
+  }
+  if (!view.reachability().empty()) {
+    setup.links.clear();
+    for (const auto& [number, link] : view.reachability().begin()->second.links) {
+      setup.links[number] = short_name(link.local_address);
+    }
+  }
+  return setup;
+}
+
+std::uint64_t count_of(const Resets& resets, QuorumState state) {
+  const auto found = resets.counts.find(state);
+  return found != resets.counts.end() ? found->second : 0;
+}
+
+std::uint64_t total_of(const Resets& resets) {
+  std::uint64_t total = 0;
+  for (const auto& [state, count] : resets.counts) {
+    total += count;
+  }
+  return total;
+}
+
+RecordEntry entry_of(const Change& change, Timeline::Place place, const ClusterState& after,
+                     SteadyTime now) {
+  const Stamp stamp = stamp_of(after, now);
+  return {
+      .stamp = stamp,
+      .what = Happened{.told = told_of(change, after, on_record_clock(stamp.at)), .place = place}};
+}
+
+RecordEntry entry_of(Change change, Stamp stamp) {
+  return {.stamp = stamp,
+          .what = Happened{.told = {.at = on_record_clock(stamp.at), .change = std::move(change)}}};
+}
+
+const Change* change_in(const RecordEntry& entry) {
+  const auto* const happened = std::get_if<Happened>(&entry.what);
+  return happened != nullptr ? &happened->told.change : nullptr;
+}
+
+}  // namespace corosync_exporter::model

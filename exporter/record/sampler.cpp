@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "record/sampler.h"
+
+#include <algorithm>
+
+#include "model/view.h"
+
+namespace corosync_exporter::record {
+
+using namespace model;
+
+namespace {
+
+bool has_link_down(const View& view) {
+  return std::ranges::any_of(view.reachability(), [](const auto& node) {
+    return std::ranges::any_of(node.second.links, [](const auto& link) {
+      return link.second.enabled && !link.second.connected;
+    });
+  });
+}
+
+bool is_wrong(const ClusterState& state, SteadyTime now) {
+  const View view{state, now};
+  if (!view.is_up() || view.quorate() == false || view.syncing() == true) {
+    return true;
+  }
+  const Votes* const votes = view.votes();
+  const Totem* const totem = view.totem();
+  const auto is_missing = [&](const auto& node) {
+    return node.second.configured && view.member(node.first) == false;
+  };
+  const auto is_busy = [](const auto& source) { return source.second.interrupted; };
+  return (votes != nullptr && votes->present < votes->expected) ||
+         (totem != nullptr && totem->network_fault == true) || has_link_down(view) ||
+         std::ranges::any_of(state.nodes.map(), is_missing) ||
+         std::ranges::any_of(state.sources, is_busy);
+}
+
+}  // namespace
+
+void Sampler::follow(const ClusterState& state, std::span<const RecordEntry> news, SteadyTime now) {
+  const bool warns = std::ranges::any_of(news, [](const RecordEntry& entry) {
+    const Change* const change = change_in(entry);
+    return change != nullptr && weight_of(change->kind) >= Weight::warning;
+  });
+  if (warns) {
+    last_warning_ = now;
+  }
+  if (!is_wrong(state, now)) {
+    wrong_since_.reset();
+  } else if (!wrong_since_ || !news.empty()) {
+    wrong_since_ = now;
+  }
+}
+
+SteadyTime Sampler::due(SteadyTime now) const {
+  const bool is_fresh = follows_warning(now) || (wrong_since_ && now - *wrong_since_ < lasting);
+  return last_sample_ + (is_fresh ? in_trouble : in_calm);
+}
+
+RecordEntry Sampler::sample(const ClusterState& state, SteadyTime now) {
+  last_sample_ = now;
+  return {.stamp = stamp_of(state, now),
+          .what = wrong_since_ || follows_warning(now) ? sample_of(state, now) : Sample{}};
+}
+
+bool Sampler::follows_warning(SteadyTime now) const {
+  return last_warning_ && now - *last_warning_ < after_warning;
+}
+
+}  // namespace corosync_exporter::record

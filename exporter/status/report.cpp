@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "status/report.h"
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+#include "base/utf8.h"
+#include "status/change_words.h"
+#include "status/words.h"
+
+namespace corosync_exporter::status {
+
+using namespace model;
+
+namespace {
+
+std::string quorum_in_words(const Stamp& stamp) {
+  if (stamp.quorum == QuorumState::lost) {
+    return stamp.lost_for ? "without quorum for " + age_text(*stamp.lost_for) : "without quorum";
+  }
+  return stamp.quorum == QuorumState::held ? "quorate" : "quorum unknown";
+}
+
+void append(std::string& list, const std::string& item) {
+  list += (list.empty() ? "" : ", ") + item;
+}
+
+std::string sample_in_words(const Stamp& stamp, const Sample& sample,
+                            const std::map<NodeId, std::string>& names) {
+  std::string text = quorum_in_words(stamp);
+  if (sample.members) {
+    append(text, counted(*sample.members, "member"));
+  }
+  if (sample.votes_present && sample.votes_expected && sample.votes_required) {
+    append(text, std::to_string(*sample.votes_present) + " of " +
+                     counted(*sample.votes_expected, "vote") + " (" +
+                     std::to_string(*sample.votes_required) + " needed)");
+  }
+  if (sample.syncing) {
+    append(text, "in a sync");
+  }
+  if (sample.busy) {
+    append(text, "corosync is busy");
+  }
+  if (sample.token_interval) {
+    append(text, "token every " + duration_text(*sample.token_interval));
+  }
+  if (sample.retransmits.value_or(0) != 0) {
+    append(text, counted(*sample.retransmits, "retransmit") + " so far");
+  }
+  for (const Sample::Link& link : sample.links) {
+    const auto name = names.find(link.node);
+    const std::string state = link.latency ? duration_text(*link.latency) : "up";
+    append(text, "link " + std::to_string(link.number) + " to " +
+                     (name != names.end() ? name->second : "node " + to_string(link.node)) + " " +
+                     (link.connected ? state : "down"));
+  }
+  return "sample: " + text;
+}
+
+std::string event_in_words(const Told& told, const RecordEntry& entry) {
+  const std::string words = in_words(told);
+  if (told.change.kind == ChangeKind::exporter_started && !entry.boot.empty()) {
+    return words + ", in boot " + entry.boot;
+  }
+  return told.change.kind == ChangeKind::connected ? words + ": " + quorum_in_words(entry.stamp)
+                                                   : words;
+}
+
+std::string unreadable_in_words(const Unreadable& unreadable) {
+  if (unreadable.version) {
+    return unreadable.file + " has format version " + std::to_string(*unreadable.version) +
+           ", which needs a later exporter";
+  }
+  return unreadable.lines == 0
+             ? unreadable.file + " cannot be read"
+             : unreadable.file + " has " + counted(unreadable.lines, "damaged line");
+}
+
+std::string resets_in_words(const Resets& resets) {
+  if (!resets.newest) {
+    return "none";
+  }
+  return std::to_string(total_of(resets)) + "; the newest after " +
+         rfc3339(resets.newest->last_entry.at) + ", " + quorum_in_words(resets.newest->last_entry);
+}
+
+}  // namespace
+
+void Report::take(const RecordEntry& entry) {
+  first_ = first_.value_or(entry.stamp.at);
+  last_ = entry.stamp;
+  const Change* const change = change_in(entry);
+  has_clean_end_ = change != nullptr && change->kind == ChangeKind::exporter_stopped;
+  if (std::exchange(follows_gap_, false)) {
+    events_.push_back({.at = entry.stamp.at, .words = "entries before this time are missing"});
+  }
+  const auto* const found = std::get_if<ResetFound>(&entry.what);
+  if (found != nullptr) {
+    add_samples();
+  }
+  if (const auto end = replay_.take(entry)) {
+    const std::string quorum =
+        found != nullptr ? "; " + quorum_in_words(found->resets.newest->last_entry) : "";
+    events_.push_back({.at = on_clock(record_clock, end->at), .words = in_words(*end) + quorum});
+  }
+  if (const auto* const happened = std::get_if<Happened>(&entry.what)) {
+    const Told& told = happened->told;
+    events_.push_back({.at = entry.stamp.at, .words = event_in_words(told, entry)});
+    for (std::size_t i = 0; i < told.names.size(); ++i) {
+      if (!told.names[i].empty()) {
+        names_[change->links.empty() ? change->nodes[i] : change->links[i].first] = told.names[i];
+      }
+    }
+  } else if (const auto* const sample = std::get_if<Sample>(&entry.what)) {
+    samples_.push_back({.stamp = entry.stamp, .sample = *sample});
+    while (std::chrono::abs(entry.stamp.at - samples_.front().stamp.at) > samples_before_reset) {
+      samples_.pop_front();
+    }
+  } else if (const auto* const setup = std::get_if<Setup>(&entry.what)) {
+    take_setup(*setup);
+  } else if (const auto* const unknown = std::get_if<UnknownKind>(&entry.what)) {
+    events_.push_back({.at = entry.stamp.at, .words = unknown->kind + " (from a later exporter)"});
+  }
+}
+
+void Report::skip() {
+  replay_.skip();
+  samples_.clear();
+  follows_gap_ = true;
+}
+
+// A run in which corosync never answered knows only the machine.
+void Report::take_setup(const Setup& setup) {
+  if (setup.node_id) {
+    setup_ = setup;
+  }
+  setup_.exporter = setup.exporter;
+  setup_.kernel = setup.kernel;
+  setup_.host = setup.host;
+}
+
+// Each goes before the events that followed it.
+void Report::add_samples() {
+  for (const auto& [stamp, sample] : std::exchange(samples_, {})) {
+    const auto earlier =
+        std::find_if(events_.rbegin(), events_.rend(),
+                     [at = stamp.at](const Event& event) { return event.at <= at; });
+    events_.insert(earlier.base(),
+                   {.at = stamp.at, .words = sample_in_words(stamp, sample, names_)});
+  }
+}
+
+std::vector<std::string> Report::head() const {
+  std::vector<std::string> lines;
+  std::string node;
+  if (setup_.node_id) {
+    append(node, "id " + to_string(*setup_.node_id));
+  }
+  if (!setup_.cluster.empty()) {
+    append(node, "cluster " + setup_.cluster);
+  }
+  if (setup_.nodes) {
+    append(node, counted(*setup_.nodes, "node"));
+  }
+  if (!setup_.host.empty()) {
+    append(node, "host " + setup_.host);
+    lines.push_back("node: " + node);
+    lines.push_back("versions: corosync-exporter " + setup_.exporter + ", Linux " + setup_.kernel);
+  }
+  if (setup_.token_timeout && setup_.consensus_timeout) {
+    lines.push_back("timeouts: token " + duration_text(*setup_.token_timeout) + ", consensus " +
+                    duration_text(*setup_.consensus_timeout));
+  }
+  if (std::string links = setup_.transport; !links.empty()) {
+    for (const auto& [number, address] : setup_.links) {
+      append(links, "link " + std::to_string(number) + " at " + address);
+    }
+    lines.push_back("links: " + links);
+  }
+  lines.push_back("resets: " + resets_in_words(replay_.resets()));
+  if (first_) {
+    lines.push_back("record: from " + rfc3339(*first_) + " to " + rfc3339(last_.at) +
+                    (has_clean_end_ ? ""
+                                    : ", then " + quorum_in_words(last_) +
+                                          "; the exporter still runs, or ended without a stop"));
+  }
+  for (const Unreadable& unreadable : unreadable_) {
+    lines.push_back("unreadable: " + unreadable_in_words(unreadable));
+  }
+  return lines;
+}
+
+std::string Report::text() const {
+  std::string node = !setup_.node.empty() ? setup_.node : setup_.host;
+  node = node.empty() ? "-" : printable(node);
+  std::string text;
+  for (const std::string& line : head()) {
+    text.append("# ").append(node).append(" ").append(printable(line)).append("\n");
+  }
+  for (const auto& [at, words] : events_) {
+    text.append(rfc3339(at)).append(" ").append(node).append(" ");
+    text.append(printable(words)).append("\n");
+  }
+  return text;
+}
+
+}  // namespace corosync_exporter::status

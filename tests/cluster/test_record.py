@@ -1,0 +1,207 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""The record on a real cluster, with a disk that stalls, fills up, and loses what was not synced."""
+
+import datetime
+import os
+import re
+import signal
+import subprocess
+import time
+
+import case
+import exporter as exporters
+import resets
+from waiting import every, wait_until
+
+# The exporter tries a failed write again after 5 s.
+RETRY_SECONDS = 15
+
+NO_RESETS = {'lost': 0, 'held': 0, 'unknown': 0}
+
+
+def kinds(entries):
+    return [event['kind'] for entry in reversed(entries) for event in entry['events']]
+
+
+def unix_time(text):
+    return datetime.datetime.fromisoformat(text).timestamp()
+
+
+class RecordCase(case.ClusterCase):
+    def setUp(self):
+        super().setUp()
+        self.machine = self.make_machine(1)
+
+    def make_machine(self, node):
+        machine = resets.Machine(self.lab, node)
+        self.addCleanup(machine.close)
+        return machine
+
+    def start(self, machine=None, node=1):
+        started = self.start_exporter(node, (machine or self.machine).flag)
+        self.wait_until_synced(started)
+        return started
+
+    def start_connected(self, machine=None, node=1):
+        started = self.start(machine, node)
+        self.wait_until_read(started)
+        self.wait_until_synced(started)
+        return started
+
+    def wait_until_synced(self, exporter):
+        self.wait_for(exporter, 'corosync_exporter_storage_up', 1, RETRY_SECONDS)
+        self.wait_for(exporter, 'corosync_exporter_storage_unsynced_seconds', 0, RETRY_SECONDS)
+
+    def resets_of(self, exporter):
+        page = exporter.page()
+        return {state: page.value('corosync_host_resets_total', quorum=state) for state in NO_RESETS}
+
+    def report(self, machine=None):
+        machine = machine or self.machine
+        return subprocess.run([exporters.program(), '--report', '--storage.path', machine.outside(machine.path)],
+                              capture_output=True, text=True, check=True).stdout
+
+
+class ResetTest(RecordCase):
+    def test_a_reset_right_after_the_loss_of_quorum_leaves_the_loss_on_the_page(self):
+        witness = self.make_machine(2)
+        other = self.start_connected(witness, 2)
+        before = self.start_connected()
+        self.lab.cut(1)
+        lost = self.wait_for(before, 'corosync_quorate', 0).value('corosync_quorum_last_change_timestamp_seconds')
+        time.sleep(max(0.0, lost + 0.5 - time.time()))
+        # On a busy disk it may take longer; tests/benchmark measures it.
+        wait_until(lambda: before.page().value('corosync_exporter_storage_unsynced_seconds') <= time.time() - lost - 0.1,
+                   RETRY_SECONDS, 'the loss is synced')
+        unsynced = self.machine.outside(self.machine.path / 'unsynced')
+        unsynced.write_text('this is lost')
+        self.machine.reset(before)
+        self.assertFalse(unsynced.exists() and unsynced.read_text(), 'the disk must lose what was not synced')
+        self.assertRegex(self.report(), r'# node1 record: .* without quorum for \d+ s; the exporter still runs, or')
+
+        after = self.start()
+        self.assertEqual(self.resets_of(after), NO_RESETS | {'lost': 1})
+        page, status = after.page(), after.status()
+        last_entry = page.value('corosync_host_last_reset_timestamp_seconds', quorum='lost')
+        detected = page.value('corosync_host_last_reset_detected_timestamp_seconds')
+        self.assertTrue(lost - 0.001 <= last_entry < detected <= time.time(), (lost, last_entry, detected))
+        loss, = [event for event in status['last_reset']['before'] if event['kind'] == 'quorum_lost']
+        self.assertAlmostEqual(unix_time(loss['at']), lost, delta=0.002)
+        told = kinds(status['earlier_changes'])
+        self.assertEqual((told[0], told[-2:]), ('exporter_started', ['host_reset', 'exporter_started']))
+        self.assertIn('quorum_lost', told)
+        self.assertRegex(after.get('/').body, 'stopped without a shutdown after .*It had been without quorum')
+
+        after.stop()
+        again = self.start()
+        self.assertEqual(self.resets_of(again), NO_RESETS | {'lost': 1})
+        self.assertEqual(again.page().value('corosync_host_last_reset_detected_timestamp_seconds'), detected)
+
+        wait_until(lambda: again.get('/api/v1/report').body == self.report(), 5, 'both reports are the same')
+        self.wait_for(other, 'corosync_members', 2)
+        self.wait_until_synced(other)
+        merged = subprocess.run(['sort'], input=self.report() + self.report(witness), env={'LC_ALL': 'C'},
+                                capture_output=True, text=True, check=True).stdout
+        for line in merged.splitlines():
+            self.assertRegex(line, r'^(#|\d{4}-\d\d-\d\dT[\d:.]{12}Z) node[12] \S')
+        self.assertIn('# node1 timeouts: token 1.65 s, consensus 1.98 s\n', merged)
+        self.assertIn('# node1 links: knet, link 0 at 10.77.0.1\n', merged)
+        self.assertIn('Z node2 node1 left\n', merged)
+        self.assertRegex(merged, re.compile(
+            'Z node2 connected.*Z node1 quorum lost\n.*Z node1 last entry before.*Z node1 the exporter started', re.S))
+
+    def test_only_a_new_boot_without_a_clean_end_is_a_reset(self):
+        self.start_connected().stop()
+        self.machine.boot()
+        self.start_connected().kill()
+        running = self.start_connected()
+        self.assertEqual(self.resets_of(running), NO_RESETS)
+        self.assertNotIn('last_reset', running.page().text)
+        self.assertEqual([kind for kind in kinds(running.status()['earlier_changes']) if kind.startswith('exporter')],
+                         ['exporter_started', 'exporter_stopped', 'exporter_started', 'exporter_killed',
+                          'exporter_started'])
+
+        self.machine.reset(running)
+        without_corosync = self.start()
+        self.assertEqual(self.resets_of(without_corosync), NO_RESETS | {'held': 1})
+        self.machine.reset(without_corosync)
+        self.assertEqual(self.resets_of(self.start()), {'lost': 0, 'held': 1, 'unknown': 1})
+
+    def test_without_a_path_nothing_is_stored(self):
+        plain = self.start_exporter(1)
+        self.assertNotRegex(plain.page().text, 'corosync_host_|_storage_')
+        self.assertEqual(plain.get('/api/v1/report').status, 404)
+        for arguments, code, words in (([], 2, '--report needs --storage.path'),
+                                       (['--storage.path', self.work], 1, f'{self.work} has no record'),
+                                       (['--storage.path', self.work / 'none'], 1, 'No such file')):
+            done = subprocess.run([exporters.program(), '--report', *arguments], env={}, capture_output=True, text=True)
+            self.assertEqual((done.returncode, done.stdout), (code, ''))
+            self.assertIn(words, done.stderr)
+
+
+class BadDiskTest(RecordCase):
+    def test_a_stalled_disk_delays_no_callback_and_no_scrape_and_loses_nothing(self):
+        running = self.start_connected()
+        with self.machine.stalled():
+            self.lab.cut(1)
+            self.wait_for(running, 'corosync_quorate', 0)
+            answer = running.get('/api/v1/report')
+            self.assertEqual((answer.status, answer.body), (503, 'No report: the disk does not answer.\n'))
+            self.assertGreater(running.page().value('corosync_exporter_storage_unsynced_seconds'), 4)
+            self.lab.heal(1)
+            self.wait_for(running, 'corosync_quorate', 1)
+            self.assertNotIn('quorum_lost', [entry['kind'] for entry in self.machine.entries()])
+        self.wait_until_synced(running)
+        entries = self.machine.entries()
+        self.assertIn('quorum_regained', [entry['kind'] for entry in entries])
+        sample = next(entry for entry in entries
+                      if entry['kind'] == 'sample' and entry['quorum'] == 'lost' and entry['lost_seconds'] > 1)
+        self.assertEqual((sample['members'], sample['votes_present'], sample['votes_required']), (1, 1, 2))
+        self.assertEqual([(link['id'], link['up']) for link in sample['links']], [(2, False), (3, False)])
+
+    def test_a_stalled_disk_does_not_delay_the_stop(self):
+        running = self.start_connected()
+
+        def has_ended():
+            # The kernel keeps the one thread that is inside the file system.
+            with open(f'/proc/{running.pid}/stat') as stat:
+                return stat.read().rpartition(')')[2].split()[0] == 'Z'
+        with self.machine.stalled():
+            os.kill(running.pid, signal.SIGTERM)
+            wait_until(has_ended, case.NOTICE_SECONDS, 'the exporter has ended')
+            self.assertRaises(ConnectionRefusedError, running.connect)
+        running.stop()
+
+    def test_a_second_exporter_and_a_read_only_disk_are_reported_and_mended(self):
+        first = self.start_connected()
+        second = self.start_exporter(1, self.machine.flag)
+        self.wait_for(second, 'corosync_exporter_storage_up', 0)
+        self.wait_for(second, 'corosync_quorate', 1)
+        self.assertIn(f'another exporter uses {self.machine.path}', second.log())
+        second.stop()
+
+        self.machine.reset(first)
+        with self.machine.read_only():
+            third = self.start_exporter(1, self.machine.flag)
+            self.wait_for(third, 'corosync_exporter_storage_up', 0)
+            self.assertEqual(self.resets_of(third), NO_RESETS | {'held': 1})
+            self.assertIn('Read-only file system', str(third.status()['warnings']))
+        self.wait_until_synced(third)
+        self.assertEqual(third.log().count('cannot write the record'), 1)
+
+    def test_a_full_disk_does_not_turn_a_reboot_into_a_reset(self):
+        running = self.start_connected()
+        with self.machine.full():
+            other = self.start_exporter(1, f'{self.machine.flag}-other')
+            self.wait_for(other, 'corosync_exporter_storage_up', 0)
+            self.assertIn('No space left on device', other.log())
+            for _ in every(0.1, 1):
+                self.assertEqual(running.page().value('corosync_exporter_storage_up'), 1)
+            running.stop()
+            self.machine.boot()
+            self.assertEqual(self.resets_of(self.start()), NO_RESETS)
+
+
+if __name__ == '__main__':
+    case.main(*resets.TOOLS)

@@ -1,0 +1,119 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""The events that explain an incident, caused on a real cluster: each is in the timeline, the log and the record."""
+
+import json
+import pathlib
+import tempfile
+import time
+
+import case
+import traffic
+from waiting import wait_until
+
+OFTEN = '--corosync.poll-interval=500ms'
+
+
+class SymptomsCase(case.ClusterCase):
+    def start(self, node, *flags):
+        path = pathlib.Path(tempfile.mkdtemp(dir=self.work))
+        started = self.start_connected_exporter(node, f'--storage.path={path}', *flags)
+        self.wait_for_all_sources(started)
+        started.record = path
+        return started
+
+    def events(self, exporter, kind):
+        """Oldest first."""
+        return [event for entry in reversed(exporter.status()['changes']) for event in entry['events']
+                if event['kind'] == kind]
+
+    def wait_for_event(self, exporter, kind, logged, seconds=case.RETURN_SECONDS):
+        """Returns the first event of the kind."""
+        event = wait_until(lambda: self.events(exporter, kind), seconds, f'the timeline has {kind}')[0]
+        self.assertIn(logged, exporter.log())
+
+        def recorded():
+            lines = (exporter.record / 'record-00000001.jsonl').read_text().split('\n')[:-1]
+            return any(json.loads(line)['kind'] == kind for line in lines)
+        wait_until(recorded, case.NOTICE_SECONDS, f'the record has {kind}')
+        return event
+
+
+class TokenTest(SymptomsCase):
+    # With the lab's short timeouts, a busy machine loses tokens by itself.
+    CONF = {'totem': {'token': 2000, 'consensus': 6000}}
+
+    def test_a_crash_and_a_clean_stop_differ(self):
+        exporter = self.start(1)
+        self.lab.stop(3)
+        clean = self.wait_for_event(exporter, 'departure_observed', 'observed before nodes left')
+        self.assertEqual((clean['nodes'], clean['token_lost'], clean['consensus_timed_out']),
+                         ([{'id': 3, 'name': 'node3'}], False, False))
+
+        self.lab.kill(2)
+        crash = wait_until(lambda: self.events(exporter, 'departure_observed')[1:], case.RETURN_SECONDS,
+                           'node 2 has left')[0]
+        self.assertEqual((crash['nodes'][0]['id'], crash['token_lost'], crash['consensus_timed_out']), (2, True, True))
+        self.assertIsNot(crash.get('links_down'), False)  # unknown if the reading came late
+
+    def test_a_pause_that_the_ring_survives_is_a_pause_here_and_a_lost_token_there(self):
+        paused, other = self.start(2, OFTEN), self.start(1, OFTEN)
+        self.lab.freeze(2)
+        begun = time.monotonic()
+        self.wait_for_event(other, 'token_lost', 'token lost')
+        least = time.monotonic() - begun
+        self.lab.thaw(2)
+        pause = self.wait_for_event(paused, 'scheduling_pause', 'corosync got no CPU time')
+        self.assertGreater(pause['lasted_seconds'], least)
+        self.assertEqual(self.events(other, 'nodes_left'), [])
+
+    def test_each_reload_is_an_event(self):
+        exporter = self.start(1, OFTEN)
+        self.lab.reload(self.lab.conf())
+        self.wait_for_event(exporter, 'reloaded', 'corosync reloaded its configuration')
+        conf = self.lab.etc(1) / 'corosync.conf'
+        self.addCleanup(self.lab.reload, self.lab.conf())
+        conf.write_text(self.lab.conf() + 'unclosed {\n')
+        for count in (1, 2):
+            self.lab.run(2, 'corosync-cfgtool', '-R')
+            self.wait_for_event(exporter, 'reload_failed', 'could not apply the new corosync.conf')
+            wait_until(lambda: len(self.events(exporter, 'reload_failed')) == count, case.NOTICE_SECONDS,
+                       f'the timeline has {count} failed reloads')
+        self.assertEqual(len(self.events(exporter, 'reloaded')), 1)
+
+    def test_the_senders_report_a_burst_of_retransmits(self):
+        exporters = [self.start(node, OFTEN) for node in (1, 3)]
+        senders = traffic.Traffic(self.lab, [1, 3], 100, 900)
+        self.addCleanup(senders.stop)
+        senders.wait_until_joined()
+        self.lab.lose(2, 10)
+        sender = wait_until(lambda: next((each for each in exporters if self.events(each, 'retransmits')), None),
+                            case.READ_SECONDS, 'a sender reports retransmits')
+        self.lab.lose(2, 0)
+        burst = self.wait_for_event(sender, 'retransmits', 'this node sent messages again')
+        counted = int(self.lab.statistics(sender.node, 'stats.srp.mcast_retx')['stats.srp.mcast_retx'])
+        self.assertTrue(10 <= burst['times'] <= counted, (burst, counted))
+        self.assertIn('the sender counts retransmits', sender.get('/').body)
+
+
+class FlapTest(SymptomsCase):
+    NODES = 2
+    LINKS = 2
+    CONF = {'totem': {'token': 2000}}
+
+    def test_a_flap_between_two_readings_is_an_event(self):
+        exporter = self.start(1, '--corosync.poll-interval=20s', '--corosync.stale-after=60s')
+
+        def is_connected():
+            return self.lab.reachable(1)[2][1].connected
+        self.lab.cut(2, 1)
+        wait_until(lambda: not is_connected(), case.NOTICE_SECONDS, 'link 1 is down')
+        self.lab.heal(2, 1)
+        wait_until(is_connected, case.NOTICE_SECONDS, 'link 1 is up')
+        flap = self.wait_for_event(exporter, 'links_flapped', 'links went down and up again', case.READ_SECONDS)
+        self.assertEqual((flap['links'], flap['times']), ([{'link': 1, 'node': {'id': 2, 'name': 'node2'}}], 1))
+        self.assertEqual(self.events(exporter, 'links_down'), [])
+
+
+if __name__ == '__main__':
+    case.main('iptables', built=['cpg_traffic'])

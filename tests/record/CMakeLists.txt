@@ -1,0 +1,17 @@
+# The record: its format, its files, and what page, JSON, metrics and report make of it.
+find_package(GTest REQUIRED)
+
+add_unit_tests(record_tests
+  SOURCES
+    damage_test.cpp
+    format_test.cpp
+    history_test.cpp
+    recorder_test.cpp
+    sampler_test.cpp
+    shown_test.cpp
+    symptoms_test.cpp
+    writer_test.cpp
+  LIBRARIES exposition print_model record status)
+target_include_directories(record_tests PRIVATE ../unit)
+target_compile_definitions(record_tests PRIVATE
+  VERSION_1_DIRECTORY="${CMAKE_CURRENT_SOURCE_DIR}/version-1")

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "record/format.h"
+
+#include <gmock/gmock.h>
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <variant>
+
+#include "entries.h"
+
+namespace corosync_exporter::record {
+namespace {
+
+std::string line_with(const std::string& fields) {
+  return R"({"v":1,"at":"2026-03-12T03:12:01.500Z","quorum":"held",)" + fields + "}";
+}
+
+TEST(FormatTest, ARecordOfVersion1OpensWhole) {
+  const Found found = found_in(VERSION_1_DIRECTORY);
+  EXPECT_EQ(found.entries, entries_of_version_1());
+  EXPECT_THAT(found.unreadable, ::testing::IsEmpty());
+  EXPECT_EQ(found.gaps, 0);
+}
+
+TEST(FormatTest, EachEntryIsReadAsItWasWritten) {
+  EXPECT_EQ(found_in_text(text_of(entries_of_version_1())).entries, entries_of_version_1());
+}
+
+TEST(FormatTest, TheSampleHasEachKindOfChangeThatVersion1Stored) {
+  const auto kinds = kinds_in(entries_of_version_1());
+  // All up to entries_dropped, except the two ends of a run that only a reader finds.
+  EXPECT_EQ(std::set(kinds.begin(), kinds.end()).size(),
+            static_cast<std::size_t>(ChangeKind::entries_dropped) + 1 - 2);
+}
+
+TEST(FormatTest, NamesStayInOneLineOfPrintableAscii) {
+  const std::string name = "a\n\x1b[2J\x7f\u009b{\"v\":1}\\";
+  Script script;
+  script.tell({.kind = ChangeKind::nodes_left, .nodes = ids({2})}, {name});
+  const std::string line = text_of(script.entries());
+  EXPECT_TRUE(
+      std::all_of(line.begin(), line.end() - 1, [](char c) { return c >= ' ' && c <= '~'; }));
+  EXPECT_EQ(line.rfind(line_beginning), 0);
+  EXPECT_EQ(found_in_text(line).entries, script.entries());
+}
+
+TEST(FormatTest, ACalmSampleIsSmall) {
+  Script script;
+  script.boot(std::string(32, 'f')).quorum(QuorumState::held).add(Sample{});
+  EXPECT_LT(text_of(script.entries()).size(), 128);
+}
+
+TEST(FormatTest, KindsAndFieldsOfALaterReleaseAreNoDamage) {
+  const Found found = found_in_text(line_with(R"("kind":"unheard_of","x":[1])") + "\n" +
+                                    line_with(R"("kind":"reloaded","y":{})") + "\n");
+  ASSERT_EQ(found.entries.size(), 2);
+  EXPECT_EQ(std::get<UnknownKind>(found.entries[0].what).kind, "unheard_of");
+  EXPECT_THAT(kinds_in(found.entries), ::testing::ElementsAre("reloaded"));
+  EXPECT_THAT(found.unreadable, ::testing::IsEmpty());
+}
+
+TEST(FormatTest, AnEntryWithoutWhatItsKindNeedsIsDamaged) {
+  for (const char* const fields :
+       {R"("kind":"nodes_left")", R"("kind":"nodes_left","nodes":[{"id":-1}])",
+        R"("kind":"links_down","links":[{"id":1,"link":256}])", R"("kind":"disconnected")",
+        R"("kind":"slow_sync","seconds":-1)", R"("kind":"slow_sync","seconds":1e300)",
+        R"("kind":"source_recovered","source":"x")", R"("kind":7)", R"("boot":"a")",
+        R"("kind":"reset_found","resets":{"lost":1,"held":0,"unknown":0})"}) {
+    EXPECT_TRUE(std::holds_alternative<Damaged>(decode(line_with(fields)))) << fields;
+  }
+}
+
+TEST(FormatTest, OnlyRealTimesAreRead) {
+  EXPECT_EQ(from_rfc3339("2023-11-14T22:13:20.123Z"), beginning.system + 123ms);
+  for (const char* const text :
+       {"", "2023-11-14T22:13:20Z", "2023-02-29T00:00:00.000Z", "2023-11-14T24:00:00.000Z",
+        "1969-12-31T23:59:59.999Z", "9999-01-01T00:00:00.000Z", "2023-11-14T22:13:20.123Z "}) {
+    EXPECT_EQ(from_rfc3339(text), std::nullopt) << text;
+  }
+}
+
+}  // namespace
+}  // namespace corosync_exporter::record

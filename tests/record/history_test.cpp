@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "model/history.h"
+
+#include <gmock/gmock.h>
+
+#include <string>
+#include <vector>
+
+#include "entries.h"
+#include "status/change_words.h"
+
+namespace corosync_exporter::record {
+namespace {
+
+Replay replayed(const Script& script) {
+  Replay replay;
+  for (const RecordEntry& entry : script.entries()) {
+    replay.take(entry);
+  }
+  return replay;
+}
+
+std::vector<std::string> earlier_sentences(const Script& script) {
+  std::vector<std::string> sentences;
+  const History history = replayed(script).history();
+  for (const auto& entry : history.earlier) {
+    sentences.push_back(status::sentence(*entry));
+  }
+  return sentences;
+}
+
+TEST(HistoryTest, ANewBootAfterARunWithoutAnEndIsAReset) {
+  for (const QuorumState state : quorum_states) {
+    Script script;
+    script.start().quorum(state).wait(58s).add(Sample{});
+    const auto found = replayed(script).reset_before("b", time_after(1h));
+    ASSERT_TRUE(found);
+    EXPECT_EQ(found->resets, (Resets{.counts = {{state, 1}},
+                                     .newest = Reset{.last_entry = script.entries().back().stamp,
+                                                     .detected = time_after(1h)}}));
+  }
+}
+
+TEST(HistoryTest, NothingElseIsAReset) {
+  EXPECT_FALSE(replayed(Script{}).reset_before("b", {})) << "the first run";
+  EXPECT_FALSE(replayed(Script{}.start().stop()).reset_before("b", {})) << "a shutdown";
+  EXPECT_FALSE(replayed(Script{}.start()).reset_before("a", {})) << "a killed exporter";
+  EXPECT_FALSE(replayed(Script{}.start()).reset_before("", {})) << "this boot is unknown";
+  EXPECT_FALSE(replayed(Script{}.boot("").start()).reset_before("b", {})) << "that one is unknown";
+  Replay replay = replayed(Script{}.start());
+  replay.skip();
+  EXPECT_FALSE(replay.reset_before("b", {})) << "a later version has written the end";
+}
+
+TEST(HistoryTest, AResetCountsOnceWhereverTheNextStartIsCutOff) {
+  Script script;
+  script.start().quorum(QuorumState::held).add(Sample{}).boot("b").add(model::Setup{});
+  const auto found = replayed(script).reset_before("b", {});
+  ASSERT_TRUE(found) << "only the head of the new file was written";
+  EXPECT_EQ(count_of(found->resets, QuorumState::held), 1);
+  EXPECT_FALSE(replayed(script.add(*found)).reset_before("b", {}));
+}
+
+TEST(HistoryTest, TheCountGoesOnFromTheHeadOfAFile) {
+  Script script;
+  script.add(Resets{.counts = {{QuorumState::unknown, 7}}, .newest = Reset{}}).start();
+  EXPECT_EQ(total_of(replayed(script).reset_before("b", {})->resets), 8);
+}
+
+TEST(HistoryTest, ShowsTheStartsAndEndsOfRunsBetweenTheEntries) {
+  Script script;
+  script.start().tell(ChangeKind::quorum_lost).stop().start().start();
+  script.tell({.kind = ChangeKind::quorum_regained, .lasted = 2s}).reset("b");
+  EXPECT_THAT(
+      earlier_sentences(script),
+      ::testing::ElementsAre(
+          "The exporter started", "Quorum lost", "The exporter stopped", "The exporter started",
+          "The exporter ended without a clean stop; the machine kept running",
+          "The exporter started", "Quorum regained after 2 s",
+          "Last entry before this machine stopped without a shutdown", "The exporter started"));
+}
+
+TEST(HistoryTest, EntriesKeepTheirTimesIfTheClockWasSetBack) {
+  Script script;
+  script.start().wait(-1h).tell(ChangeKind::reloaded);
+  EXPECT_EQ(on_clock(record_clock, replayed(script).history().earlier.back()->told[0].at),
+            script.entries().back().stamp.at);
+}
+
+TEST(HistoryTest, ACrashLoopAfterAResetLeavesWhatCameBeforeIt) {
+  Script script;
+  script.start().tell(ChangeKind::reload_failed).wait(1h);  // too long ago
+  script.tell({.kind = ChangeKind::token_lost, .times = 1});
+  for (int i = 0; i < 20; ++i) {
+    script.tell({.kind = ChangeKind::links_flapped, .links = {{id(2), 0}}, .times = 1}, {"node2"});
+  }
+  script.reset("b");
+  for (int i = 0; i < 200; ++i) {
+    script.start().add(script.resets());
+  }
+  const History history = replayed(script).history();
+  EXPECT_EQ(history.earlier.size(), Timeline::most_entries);
+  ASSERT_EQ(history.before_reset.size(), 2);
+  EXPECT_EQ(history.before_reset[0].change.kind, ChangeKind::token_lost);
+  EXPECT_EQ(history.before_reset[1].change.kind, ChangeKind::links_flapped);
+}
+
+TEST(HistoryTest, TotalsOfADamagedRecordDoNotOverflow) {
+  Script script;
+  for (int i = 0; i < 6; ++i) {
+    script.tell({.kind = ChangeKind::slow_sync, .lasted = Timeline::longest - 1s});
+  }
+  EXPECT_EQ(replayed(script).history().earlier[0]->told[0].change.lasted, Timeline::longest);
+}
+
+}  // namespace
+}  // namespace corosync_exporter::record

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+// What page, JSON, metrics and report make of a record. UPDATE_GOLDEN=1 rewrites the golden files.
+#include <gmock/gmock.h>
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "entries.h"
+#include "exposition/renderer.h"
+#include "golden.h"
+#include "model/history.h"
+#include "status/json.h"
+#include "status/page.h"
+#include "status/report.h"
+#include "status/reset_card.h"
+#include "stories.h"
+
+namespace corosync_exporter::record {
+namespace {
+
+using ::testing::HasSubstr;
+using ::testing::Not;
+
+Storage storage_with(const std::vector<RecordEntry>& entries) {
+  Replay replay;
+  for (const RecordEntry& entry : entries) {
+    replay.take(entry);
+  }
+  return {.up = true, .history = std::make_shared<const History>(replay.history())};
+}
+
+Storage failing_storage() {
+  Storage storage = storage_with(entries_of_version_1());
+  storage.up = false;
+  storage.problem = "cannot write /var/lib/record-00000002.jsonl: Read-only file system";
+  storage.unsynced = 12500ms;
+  storage.dropped = 3;
+  return storage;
+}
+
+status::Status status_with(Storage storage, const Story& story = quorate()) {
+  status::Status shown = status::status_of(
+      {.state = story.state(), .timeline = std::make_shared<const Timeline>(story.timeline())},
+      story.now());
+  add_storage(shown, std::move(storage));
+  return shown;
+}
+
+std::string metrics_with(const Storage& storage) {
+  const Story story = quorate();
+  return exposition::Renderer{{.version = "1.2.3", .revision = "abc1234"}}.text(
+      std::make_shared<const ClusterState>(story.state()), story.now().steady,
+      {.clock = story.now().system, .storage = storage}, "");
+}
+
+std::string report_of(const std::vector<RecordEntry>& entries) {
+  status::Report report;
+  for (const RecordEntry& entry : entries) {
+    report.take(entry);
+  }
+  return report.text();
+}
+
+TEST(ShownTest, TheReportHasTheSameBytes) {
+  expect_golden(report_of(entries_of_version_1()), "after_reset.txt");
+}
+
+TEST(ShownTest, TheJsonHasTheSameBytes) {
+  expect_golden(status_json(status_with(failing_storage()), "1.2.3", "abc1234"),
+                "after_reset.json");
+}
+
+TEST(ShownTest, TheMetricsHaveTheSameBytes) {
+  expect_golden(metrics_with(failing_storage()), "after_reset.prom");
+}
+
+TEST(ShownTest, TheCardHasTheSameBytes) {
+  expect_golden(reset_card(status_with(failing_storage())).markup() + "\n", "after_reset.html");
+}
+
+TEST(ShownTest, AllThreeCountersExistFromTheStartButNotBeforeTheRecordIsRead) {
+  const std::string page = metrics_with(storage_with({}));
+  for (const std::string state : {"lost", "held", "unknown"}) {
+    EXPECT_THAT(page, HasSubstr("corosync_host_resets_total{quorum=\"" + state + "\"} 0\n"));
+  }
+  EXPECT_THAT(page, Not(HasSubstr("last_reset")));
+  EXPECT_THAT(metrics_with({}), Not(HasSubstr("corosync_host_")));
+  EXPECT_THAT(metrics_with({}), Not(HasSubstr("storage_up")));
+}
+
+TEST(ShownTest, TheCardStaysForAWeek) {
+  const Storage storage = storage_with(Script{}.start().reset("b").entries());
+  EXPECT_THAT(reset_card(status_with(storage, Story{}.wait(6 * 24h))).markup(),
+              HasSubstr("Whether it had quorum is unknown"));
+  EXPECT_EQ(reset_card(status_with(storage, Story{}.wait(7 * 24h))).markup(),
+            "<section class='reset card' hidden></section>");
+}
+
+TEST(ShownTest, AStalledDiskIsAWarning) {
+  EXPECT_THAT(status_with({.up = true, .unsynced = 1s}).warnings, ::testing::IsEmpty());
+  const auto warnings = status_with({.up = true, .unsynced = 11s}).warnings;
+  ASSERT_EQ(warnings.size(), 1);
+  EXPECT_THAT(warnings[0].message, HasSubstr("the disk does not answer"));
+}
+
+TEST(ShownTest, NamesStayTextOnThePageAndInATerminal) {
+  const std::string name = "<b>\x1b[2J\n\u009b\u2028";
+  Script script;
+  script.start().add(model::Setup{.host = name, .node_id = id(1), .node = name, .cluster = name});
+  script.tell({.kind = ChangeKind::nodes_left, .nodes = ids({2})}, {name}).reset(name);
+
+  const std::string page = status_page(status_with(storage_with(script.entries())), {});
+  EXPECT_THAT(page, HasSubstr("<span>&lt;b&gt;"));
+  EXPECT_THAT(page, HasSubstr("<span class='what'>&lt;b&gt;"));
+  EXPECT_THAT(page, Not(HasSubstr("<b>\x1b")));
+
+  const std::string report = report_of(script.entries());
+  EXPECT_THAT(report, HasSubstr(R"(<b>\u001b[2J\u000a\u009b\u2028 left)"));
+  EXPECT_TRUE(
+      std::ranges::all_of(report, [](char c) { return c == '\n' || (c >= ' ' && c <= '~'); }));
+}
+
+}  // namespace
+}  // namespace corosync_exporter::record
