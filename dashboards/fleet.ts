@@ -25,6 +25,7 @@ const trouble = [
   `${ask.by('group', ask.silentTargets())} * 0 + ${Trouble.Look}`,
   `${ask.lessRedundant()} * 0 + ${Trouble.Look}`,
   `${ask.reloadFailed()} * 0 + ${Trouble.Look}`,
+  `${ask.justReset()} * 0 + ${Trouble.Look}`,
   `(${changes} >= ${FLAPPING}) * 0 + ${Trouble.Look}`,
   `${ask.knownClusters()} * 0 + ${Trouble.Fine}`,
 ].join(' or ');
@@ -82,7 +83,7 @@ function counts(builder: dashboard.DashboardBuilder): void {
 function clusters(builder: dashboard.DashboardBuilder): void {
   builder.withPanel(p.list({
     title: 'Clusters, worst first',
-    description: 'Split brain: two parts of the cluster are quorate. No quorum: no node is quorate. Unknown: no node answers. At risk: the next failure may end quorum, or some nodes are not quorate. Check: a node is missing or silent, a link is down, the vote of the quorum device is missing, corosync could not apply its new configuration, or the membership changes too often. The time without quorum is that of the worst node that answers now, in the selected time range; a node that reboots has no quorum for some seconds. Click a cluster to open its dashboard. Normal: all fine.',
+    description: 'Split brain: two parts of the cluster are quorate. No quorum: no node is quorate. Unknown: no node answers. At risk: the next failure may end quorum, or some nodes are not quorate. Check: a node is missing or silent, a link is down, the vote of the quorum device is missing, corosync could not apply its new configuration, a machine was reset within the last hour, or the membership changes too often. Last reset: when a machine last stopped without a shutdown. The time without quorum is that of the worst node that answers now, in the selected time range; a node that reboots has no quorum for some seconds. Click a cluster to open its dashboard. Normal: all fine.',
   }, { width: 24, height: 12 }, [
     { field: 'cluster', name: 'Cluster', link: TO_CLUSTER },
     { field: 'job', name: 'Job', width: 140 },
@@ -93,6 +94,7 @@ function clusters(builder: dashboard.DashboardBuilder): void {
     { field: 'Value #E', name: 'Silent', width: 90, steps: thresholds('transparent', [1, colours.silent]) },
     { field: 'Value #F', name: 'Changes, last hour', width: 150, decimals: 0, steps: thresholds('transparent', [FLAPPING, colours.warning]) },
     { field: 'Value #G', name: 'Without quorum, worst node', unit: 's', decimals: 1, steps: thresholds('transparent', [0.001, colours.warning]) },
+    { field: 'Value #H', name: 'Last reset', width: 120, unit: 'dateTimeFromNow' },
   ],
   trouble,
   ask.verdict(),
@@ -100,7 +102,8 @@ function clusters(builder: dashboard.DashboardBuilder): void {
   missing,
   silent,
   changes,
-  ask.max(ask.increase('corosync_quorum_lost_seconds_total', '$__range')))
+  ask.max(ask.increase('corosync_quorum_lost_seconds_total', '$__range')),
+  `${ask.max(ask.series('corosync_host_last_reset_timestamp_seconds'))} * 1000`)
     .sortBy(p.sorted(['State', 'descending'], ['Votes to spare', 'ascending'], ['Cluster', 'ascending']))
     .noValue('No cluster: does Prometheus scrape corosync-exporter?'));
 }

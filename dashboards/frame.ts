@@ -33,6 +33,8 @@ export function frame({ uid, title, description, variables, marksMembership }: F
       mark('Membership changed', colours.notice, `${moment('membership', ask)} * 1000`, marksMembership),
       mark('Quorum lost', colours.bad, `${moment('quorum', ask, 0)} * 1000`),
       mark('Quorum gained', colours.good, `${moment('quorum', ask, 1)} * 1000`),
+      mark('Last entry before a reset', colours.warning,
+        `${ask.max(ask.series('corosync_host_last_reset_timestamp_seconds'), 'instance')} * 1000`),
       mark('Corosync was not scheduled', colours.silent,
         `${ask.max(ask.series('corosync_scheduling_pause_last_timestamp_seconds'), 'instance')} * 1000`),
     ]);

@@ -185,6 +185,12 @@ export class Questions {
     return this.by('group', this.of(`(${this.series('corosync_config_last_reload_successful')} == 0)`));
   }
 
+  // Clusters with a machine whose exporter has found a reset within the last hour.
+  justReset(): string {
+    const found = this.series('corosync_host_last_reset_detected_timestamp_seconds');
+    return this.by('group', this.of(`(abs(${this.series('corosync_exporter_time_seconds')} - ${found}) < 3600)`));
+  }
+
   // Clusters with a link between two members that is down, or with a member that lacks the quorum device's vote.
   lessRedundant(): string {
     const member = `${this.series('corosync_node_member')} == 1`;

@@ -23,6 +23,10 @@ route:
           group_wait: 2s
           group_interval: 10s
           repeat_interval: 1h
+          routes:
+            # It reports something that is over, and fires for more than an hour. One notification is enough.
+            - matchers: ['alertname="CorosyncClusterReset"']
+              repeat_interval: 12h
         - matchers: ['severity="info"']
           receiver: nobody
 
@@ -57,6 +61,10 @@ inhibit_rules:
   - source_matchers: ['alertname="CorosyncSplitBrain"', 'cluster!=""']
     target_matchers:
       - alertname=~"CorosyncQuorumAtRisk|CorosyncMemberMissing|CorosyncLinkDown|CorosyncLastLink|CorosyncExpectedVotesDiffer|CorosyncConfigVersionsDiffer|CorosyncConfigsDiffer"
+    equal: [job, cluster]
+
+  - source_matchers: ['alertname="CorosyncClusterReset"', 'cluster!=""']
+    target_matchers: ['alertname="CorosyncHostReset"']
     equal: [job, cluster]
 
   # During a sync, the exporters leave corosync alone, so their readings get old.

@@ -670,6 +670,83 @@ groups:
           description: "{{ $labels.node }} of cluster {{ $labels.cluster }} does not cast the quorum device's vote."
           runbook_url: http://{{ with query (printf "instance:corosync_cluster:info{cluster=%q} or on () instance:corosync_cluster:info" $labels.cluster) }}{{ . | sortByLabel "instance" | first | label "instance" }}{{ else }}NODE:10056{{ end }}/runbook#corosyncqdevicenotvoting
 
+  # The exporter finds a reset in its record after the next boot. So these alerts fire even if Prometheus saw
+  # nothing of the incident.
+  - name: corosync-resets
+    rules:
+      # Machines whose exporter has found a reset within the last hour. The value is the time of the last entry
+      # before it. The counter is for clocks that were wrong at boot, and have been set since.
+      - record: instance:corosync_host_reset:timestamp_seconds
+        expr: |
+          (
+            max by (job, instance, quorum) (corosync_host_last_reset_timestamp_seconds)
+            and on (job, instance)
+            (
+              abs(corosync_exporter_time_seconds - corosync_host_last_reset_detected_timestamp_seconds) < 60 * 60
+              or
+              increase(corosync_host_resets_total[1h]) > 0
+            )
+          )
+          * on (job, instance) group_left (cluster, node_id, node) instance:corosync_node:info
+
+      # The ten minutes end with the newest of these resets, or begin with the oldest. The alert lasts longer than
+      # those of the single nodes, also of one that returned later, because it inhibits them.
+      - alert: CorosyncClusterReset
+        expr: |
+          (
+            count by (job, cluster) (
+              instance:corosync_host_reset:timestamp_seconds
+              >= on (job, cluster) group_left ()
+              max by (job, cluster) (instance:corosync_host_reset:timestamp_seconds) - 10 * 60
+            )
+            > (cluster:corosync_nodes:count or cluster:corosync_exporter:count{cluster!=""}) / 2
+          )
+          or
+          (
+            count by (job, cluster) (
+              instance:corosync_host_reset:timestamp_seconds
+              <= on (job, cluster) group_left ()
+              min by (job, cluster) (instance:corosync_host_reset:timestamp_seconds) + 10 * 60
+            )
+            > (cluster:corosync_nodes:count or cluster:corosync_exporter:count{cluster!=""}) / 2
+          )
+        keep_firing_for: 15m
+        labels:
+          severity: critical
+        annotations:
+          summary: Most nodes of a cluster stopped without a shutdown, so its services were interrupted.
+          description: "Within ten minutes, {{ $value }} of the nodes of cluster {{ $labels.cluster }} stopped without a shutdown. They have booted again."
+          runbook_url: http://{{ with query (printf "instance:corosync_cluster:info{cluster=%q} or on () instance:corosync_cluster:info" $labels.cluster) }}{{ . | sortByLabel "instance" | first | label "instance" }}{{ else }}NODE:10056{{ end }}/runbook#corosyncclusterreset
+
+      - alert: CorosyncHostReset
+        expr: floor(instance:corosync_host_reset:timestamp_seconds)
+        # Nodes that were reset together return at slightly different times, and CorosyncClusterReset should come first.
+        for: 1m
+        keep_firing_for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: A machine stopped without a shutdown, and has booted again.
+          description: >-
+            {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) stopped without a shutdown after {{ $value | humanizeTimestamp }}.
+            {{ if eq $labels.quorum "lost" }}It had lost quorum before.
+            {{- else if eq $labels.quorum "held" }}It had quorum at its last entry.
+            {{- else }}It is unknown whether it had quorum.{{ end }}
+            What it saw: http://{{ $labels.instance }}/api/v1/report
+          runbook_url: http://{{ $labels.instance }}/runbook#corosynchostreset
+
+      - alert: CorosyncStorageFails
+        expr: |
+          group by (job, instance) (corosync_exporter_storage_up == 0 or corosync_exporter_storage_unsynced_seconds > 60)
+          * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The exporter cannot write its record, so a reset of this machine would leave no evidence.
+          description: "For five minutes, the record on {{ $labels.instance }} of cluster {{ $labels.cluster }} has not reached the disk in time, or not at all."
+          runbook_url: http://{{ $labels.instance }}/runbook#corosyncstoragefails
+
   - name: corosync-membership
     rules:
       # The rings that totem has formed, minus those that corosync has announced. Only its growth matters: a sync

@@ -16,7 +16,7 @@ notification. [runbook.md](runbook.md) says what to do about each alert, and [al
 The times were measured on real clusters with the rules, routes and intervals as shipped. Prometheus scrapes and evaluates every 15 s.
 Alertmanager sends critical alerts after 2 s, and all others after 30 s. Clusters have three nodes unless a row says otherwise, an exporter
 on each node, and corosync's default `token` ([3.65 s with three nodes](alert-time.md)). Each node is a network namespace, and Prometheus
-reaches it over a separate network that no fault interrupts. If an alert has a second time in parentheses, the first is the median of three runs, and the second the longest.
+reaches it over a separate network that no fault interrupts, unless a row says so. If an alert has a second time in parentheses, the first is the median of three runs, and the second the longest.
 
 An alert in the last column fires, but Alertmanager sends no notification, because another alert already names the cause. Its time, and that
 of an info alert, is the time until it fires.

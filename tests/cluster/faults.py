@@ -25,6 +25,8 @@ NEXT_FAULT_SECONDS = 90
 COMES_AND_GOES_SECONDS = 40
 RESTART_SECONDS = 20
 REBOOT_SECONDS = 45
+WATCHDOG_SECONDS = 60
+BOOT_SECONDS = 90
 LOOK_SECONDS = 30  # before the next node: two scrapes show that all is well again
 FLAPS = 6
 DELAY_SECONDS = 0.02
@@ -268,6 +270,31 @@ def _deafen_1_and_3(cluster):
     cluster.lab.deafen(1, 3)
 
 
+def _keep_records(cluster):
+    cluster.keep_records()
+
+
+def _fail_the_switch_until_all_are_reset(cluster):
+    begin = time.monotonic()
+    for seconds, step in ((0, cluster.unplug), (WATCHDOG_SECONDS, cluster.reset),
+                          (WATCHDOG_SECONDS + BOOT_SECONDS, cluster.boot)):
+        time.sleep(max(0, begin + seconds - time.monotonic()))
+        for node in cluster.lab.nodes:
+            step(node)
+
+
+def _reset_3(cluster):
+    cluster.reset(3)
+    time.sleep(REBOOT_SECONDS)
+    cluster.boot(3)
+
+
+def _restart_exporter_3_on_a_read_only_disk(cluster):
+    cluster.exporters[3].stop()
+    cluster.cleanup.enter_context(cluster.machines[3].read_only())
+    cluster.start_exporter(3)
+
+
 def _reboot_one_after_the_other(cluster):
     for node in cluster.lab.nodes:
         cluster.shut_down(node)
@@ -316,6 +343,13 @@ ENDLESS_SYNCS = Fault(
 ALL = [
     ALL_APART,
     MAJORITY_LOST,
+    Fault(f'the switch of corosync and of the scrapes fails; all machines are reset after {WATCHDOG_SECONDS} s '
+          f'and are back {BOOT_SECONDS} s later', _fail_the_switch_until_all_are_reset,
+          critical('CorosyncExporterDown', 75) | critical('CorosyncClusterReset', WATCHDOG_SECONDS + BOOT_SECONDS),
+          quiet=warning('CorosyncHostReset', WATCHDOG_SECONDS + BOOT_SECONDS + 60),
+          over=frozenset(critical('CorosyncExporterDown', 0)), prepare=_keep_records,
+          goals=critical('CorosyncExporterDown', 130)
+          | critical('CorosyncClusterReset', WATCHDOG_SECONDS + BOOT_SECONDS + 75)),
     Fault('one of three nodes is cut off', _cut_off_3,
           critical('CorosyncQuorumLost', 30) | warning('CorosyncQuorumAtRisk', 120),
           quiet=warning('CorosyncMemberMissing', 180), goals=critical('CorosyncQuorumLost', 75)),
@@ -353,6 +387,8 @@ ALL = [
     Fault('one of three machines is shut down', _shut_down_3,
           warning('CorosyncMemberMissing', 180) | warning('CorosyncQuorumAtRisk', 120),
           quiet=warning('CorosyncExporterDown', 300)),
+    Fault(f'one of three machines is reset and is back {REBOOT_SECONDS} s later', _reset_3,
+          warning('CorosyncHostReset', REBOOT_SECONDS + 60), prepare=_keep_records),
     ONE_OF_TWO_LINKS_CUT,
     Fault(f'one of two links of a node goes down and up {FLAPS} times', _flap_link_1_of_3,
           warning('CorosyncLinkFlapping', 10), links=2),
@@ -378,6 +414,8 @@ ALL = [
           warning('CorosyncReadingFails', 300)),
     Fault('/dev/shm is full on all nodes when the exporters restart', _fill_shm_and_restart_all_exporters,
           warning('CorosyncReadingFails', 300)),
+    Fault("the disk of a node's record is read-only", _restart_exporter_3_on_a_read_only_disk,
+          warning('CorosyncStorageFails', 300), prepare=_keep_records),
     Fault('the quorum device of two nodes loses its server', _kill_the_quorum_devices_server,
           warning('CorosyncQuorumAtRisk', 120) | warning('CorosyncQdeviceNotVoting', 300),
           nodes=2, conf={'device': qdevice.CONF}, prepare=_install_a_quorum_device),
@@ -391,6 +429,6 @@ ALL = [
     Fault(f'corosync is restarted on all nodes one after the other, for {RESTART_SECONDS} s each',
           _restart_one_after_the_other, info('CorosyncQuorumLostBriefly', RESTART_SECONDS)),
     Fault(f'all machines are rebooted one after the other, for {REBOOT_SECONDS} s each and '
-          f'{LOOK_SECONDS} s apart', _reboot_one_after_the_other),
+          f'{LOOK_SECONDS} s apart', _reboot_one_after_the_other, prepare=_keep_records),
     NOTHING,
 ]

@@ -14,6 +14,7 @@ import alert_table
 import case
 import faults
 import qdevice
+import resets
 from alert_matrix import AlertCase, latest
 
 RUNS = 3 if os.environ.get('UPDATE_GOLDEN') else 1
@@ -67,4 +68,4 @@ class AllAlertsTest(AlertCase):
 
 
 if __name__ == '__main__':
-    case.main('iptables', 'prometheus', 'prometheus-alertmanager', 'promtool', *qdevice.TOOLS)
+    case.main('iptables', 'prometheus', 'prometheus-alertmanager', 'promtool', *qdevice.TOOLS, *resets.TOOLS)

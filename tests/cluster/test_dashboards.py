@@ -9,6 +9,8 @@ import re
 import time
 
 import case
+import lab
+import resets
 from prometheus import Prometheus
 from waiting import wait_until
 
@@ -27,6 +29,7 @@ scrape_configs:
       - targets: [{targets}]
         labels: {{cluster: site-a}}
 '''
+PORT = case.FIRST_PORT + 10
 CLUSTERS = {('corosync', 'lab'), ('labelled', 'site-a')}
 
 # The queries that have no result in this test, and the reason.
@@ -96,12 +99,13 @@ def _named_in(text):
 
 
 class DashboardsCase(case.ClusterCase):
-    def _start(self):
-        port = case.FIRST_PORT + 10
-        self.exporters = {
-            node: self.start_exporter(node, f'--web.listen-address={_address(node)}:{port}')
-            for node in self.lab.nodes}
-        targets = ', '.join(f'"{_address(node)}:{port}"' for node in self.lab.nodes)
+    def _start_exporter(self, node, *flags):
+        return self.start_exporter(node, f'--web.listen-address={_address(node)}:{PORT}', *flags)
+
+    def _start(self, *flags_of_3):
+        self.exporters = {node: self._start_exporter(node, *(flags_of_3 if node == 3 else ()))
+                          for node in self.lab.nodes}
+        targets = ', '.join(f'"{_address(node)}:{PORT}"' for node in self.lab.nodes)
         self.questions = {(question.dashboard, question.panel, question.ref): question
                           for question in questions()}
         self.start = time.time()
@@ -165,7 +169,9 @@ class DashboardsTest(DashboardsCase):
     CONF = {'quorum': {'wait_for_all': 1}, 'totem': {'config_version': 7}}
 
     def test_every_query_has_a_result_and_the_first_panels_are_correct(self):
-        self._start()
+        machine = resets.Machine(self.lab, 3)
+        self.addCleanup(machine.close)
+        self._start(machine.flag)
         wait_until(lambda: self._silent_nodes() == set(), 15, 'Prometheus scrapes all nodes')
         self._expect(missing=set(), verdict=1, spare=1, state='Fine')
         self._expect_may_stop({'node1': 1, 'node2': 1, 'node3': 1})
@@ -196,6 +202,17 @@ class DashboardsTest(DashboardsCase):
         self.lab.thaw(2)
         wait_until(lambda: self._now('Scheduling pauses', 'A'), case.NOTICE_SECONDS,
                    'the panel shows the pause')
+
+        self.assertEqual(self._fleet('H'), {}, 'no machine was reset')
+        machine.reset(self.exporters[3])
+        reset = time.time()
+        self.lab.start(3)
+        self.exporters[3] = self._start_exporter(3, machine.flag)
+        wait_until(lambda: self._fleet('H').keys() == CLUSTERS, case.NOTICE_SECONDS + SCRAPED_SECONDS,
+                   'the table shows the reset')
+        for milliseconds in self._fleet('H').values():
+            self.assertTrue(self.start < milliseconds / 1000 < reset)
+        self._expect(missing=set(), verdict=1, spare=1, state='Check', seconds=lab.SETTLE_SECONDS)
 
         # Without its exporter, a node is silent, but still a member.
         self.exporters[3].stop()
@@ -246,4 +263,4 @@ def _address(node):
 
 
 if __name__ == '__main__':
-    case.main('prometheus', 'iptables')
+    case.main('prometheus', 'iptables', *resets.TOOLS)

@@ -7,6 +7,7 @@ import contextlib
 import case
 import exporter
 import lab
+import resets
 from waiting import POLL_SECONDS, wait_until
 
 SERVE_PORT = 10056
@@ -22,6 +23,7 @@ class WatchedCluster:
         self.lab = lab.Lab(work / 'lab', nodes, links, **(CONF | (conf or {})))
         self.work = work
         self.exporters = {}  # {node: its newest exporter}
+        self.machines = {}  # {node: resets.Machine}, after keep_records()
         self.cleanup = contextlib.ExitStack()  # undoes its faults
         self._tower = tower
         self._number = number
@@ -59,9 +61,14 @@ class WatchedCluster:
 
     # --- the exporter of a node ---
 
+    def keep_records(self):
+        """Gives each node a disk for the record, and a boot id. Call it before the exporters start."""
+        self.machines = {node: resets.Machine(self.lab, node) for node in self.lab.nodes}
+
     def start_exporter(self, node, **how):
+        storage = [self.machines[node].flag] if self.machines else []
         self.exporters[node] = exporter.Exporter(
-            self.lab, node, f'--web.listen-address={self._addresses[node]}:{SERVE_PORT}',
+            self.lab, node, f'--web.listen-address={self._addresses[node]}:{SERVE_PORT}', *storage,
             port=SERVE_PORT, stderr=self.work / f'exporter-{node}.log', **how)
         self.exporters[node].wait_until_serving()
 
@@ -72,21 +79,33 @@ class WatchedCluster:
 
     # --- the whole machine ---
 
-    def switch_off(self, node):
-        """Ends the machine as if it had lost power."""
+    def unplug(self, node):
+        """Cuts the machine off from the other nodes and from Prometheus."""
         self._tower.pull_out(self._number, node)
         self.lab.cut(node)
+
+    def reset(self, node):
+        """Like switch_off(), and the disk loses what was not synced. Needs keep_records()."""
+        self.unplug(node)
+        self.machines[node].reset(self.exporters[node])
+
+    def switch_off(self, node):
+        """Ends the machine as if it had lost power."""
+        self.unplug(node)
         self.exporters[node].kill()
         self.lab.kill(node)
 
     def shut_down(self, node):
         """Shuts the machine down cleanly, so that corosync leaves the cluster."""
         self.lab.stop(node)
-        self.exporters[node].kill()
+        self.exporters[node].stop()
         self._tower.pull_out(self._number, node)
 
     def boot(self, node):
-        """Starts the machine after shut_down()."""
+        """Starts the machine after shut_down() or reset()."""
+        if self.machines:
+            self.machines[node].boot()
+        self.lab.heal(node)
         self._tower.put_back(self._number, node)
         self.start_exporter(node)
         self.lab.start(node)

@@ -1,0 +1,264 @@
+# SPDX-License-Identifier: Apache-2.0
+# Machines that were reset, and records that cannot be written. Prometheus sees the machines only after their boot.
+rule_files:
+  - ../../deploy/prometheus/corosync.recording.rules.yml
+  - ../../deploy/prometheus/corosync.alerts.rules.yml
+evaluation_interval: 1m
+group_eval_order:
+  [corosync-names, corosync-clusters, corosync-exporter, corosync-quorum, corosync-membership,
+   corosync-links, corosync-totem, corosync-resets]
+
+tests:
+  - name: one of three machines is reset after it has lost quorum
+    interval: 1m
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="1", node="node1"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="2", node="node2"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="3", node="node3"}', values: 0x95}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x90}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x90}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x3 61.5x90}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 170x90}
+    alert_rule_test:
+      - {alertname: CorosyncHostReset, eval_time: 2m}
+      - {alertname: CorosyncHostReset, eval_time: 3m}
+      - &reset
+        alertname: CorosyncHostReset
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, quorum: lost}
+            exp_annotations:
+              summary: A machine stopped without a shutdown, and has booted again.
+              description: "a:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:01 +0000 UTC. It had lost quorum before. What it saw: http://a:1/api/v1/report"
+              runbook_url: http://a:1/runbook#corosynchostreset
+      - {<<: *reset, eval_time: 62m}
+      - {alertname: CorosyncHostReset, eval_time: 66m}
+      - {alertname: CorosyncClusterReset, eval_time: 5m}
+
+  - name: two of four machines are reset, one with quorum and one without corosync
+    interval: 1m
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="1", node="node1"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="2", node="node2"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="3", node="node3"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="4", node="node4"}', values: 0x95}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x90}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x90}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="held"}', values: _x3 61x90}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 170x90}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x3 1x90}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x3 180+60x90}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="unknown"}', values: _x3 62x90}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x3 170x90}
+    alert_rule_test:
+      - {alertname: CorosyncClusterReset, eval_time: 5m}
+      - alertname: CorosyncHostReset
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, quorum: held}
+            exp_annotations:
+              summary: A machine stopped without a shutdown, and has booted again.
+              description: "a:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:01 +0000 UTC. It had quorum at its last entry. What it saw: http://a:1/api/v1/report"
+              runbook_url: http://a:1/runbook#corosynchostreset
+          - exp_labels: {severity: warning, job: corosync, instance: "b:1", cluster: east, quorum: unknown}
+            exp_annotations:
+              summary: A machine stopped without a shutdown, and has booted again.
+              description: "b:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:02 +0000 UTC. It is unknown whether it had quorum. What it saw: http://b:1/api/v1/report"
+              runbook_url: http://b:1/runbook#corosynchostreset
+
+  - name: the exporters restart a day after the resets
+    interval: 1m
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="1", node="node1"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="2", node="node2"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="3", node="node3"}', values: 0x95}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x9}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x9}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x3 -86400x9}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 -86300x9}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x3 1x9}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x3 180+60x9}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="lost"}', values: _x3 -86400x9}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x3 -86300x9}
+    alert_rule_test:
+      - {alertname: CorosyncHostReset, eval_time: 6m}
+      - {alertname: CorosyncClusterReset, eval_time: 6m}
+
+  - name: the clock is years behind at boot, and is set later
+    interval: 1m
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x9}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x9}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x3 61x9}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 -99999999x9}
+      - {series: 'corosync_host_resets_total{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: 0 stale _ 1x9}
+    alert_rule_test:
+      - {<<: *reset, eval_time: 6m}
+
+  - name: all three machines are reset, and the last one returns ten minutes after the others
+    interval: 1m
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="1", node="node1"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="2", node="node2"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="3", node="node3"}', values: 0x95}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x90}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x90}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x3 61x90}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 170x90}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x4 1x90}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x4 240+60x90}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="lost"}', values: _x4 63x90}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x4 230x90}
+      - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: _x14 1x90}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x14 840+60x90}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="c:1", cluster="east", quorum="lost"}', values: _x14 62x90}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x14 830x90}
+    alert_rule_test:
+      - {alertname: CorosyncClusterReset, eval_time: 3m}
+      - &cluster
+        alertname: CorosyncClusterReset
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: corosync, cluster: east}
+            exp_annotations:
+              summary: Most nodes of a cluster stopped without a shutdown, so its services were interrupted.
+              description: Within ten minutes, 2 of the nodes of cluster east stopped without a shutdown. They have booted again.
+              runbook_url: http://a:1/runbook#corosyncclusterreset
+      - {alertname: CorosyncClusterReset, eval_time: 81m}
+    promql_expr_test:
+      # No node's alert outlasts the one that inhibits it.
+      - expr: count_over_time((ALERTS{alertname="CorosyncHostReset"} unless on () ALERTS{alertname="CorosyncClusterReset"})[80m:1m])
+        eval_time: 84m
+
+  - name: two of three machines are reset eleven minutes apart
+    interval: 1m
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="1", node="node1"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="2", node="node2"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="3", node="node3"}', values: 0x95}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x20}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x20}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x3 61x20}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 170x20}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x14 1x9}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x14 840+60x9}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="lost"}', values: _x14 721x9}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x14 830x9}
+    alert_rule_test:
+      - {alertname: CorosyncClusterReset, eval_time: 16m}
+
+  - name: two of three machines are reset nine minutes apart, and the third half an hour before
+    interval: 1m
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="1", node="node1"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="2", node="node2"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="3", node="node3"}', values: 0x95}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x20}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x20}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x3 61x20}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 170x20}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x12 1x9}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x12 720+60x9}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="lost"}', values: _x12 601x9}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x12 710x9}
+      - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: _x1 1x20}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x1 60+60x20}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="c:1", cluster="east", quorum="lost"}', values: _x1 -1800x20}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x1 -1700x20}
+    alert_rule_test:
+      - {<<: *cluster, eval_time: 13m}
+
+  - name: two of three machines are reset, and the third half an hour later; Prometheus starts after that
+    interval: 1m
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="1", node="node1"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="2", node="node2"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="3", node="node3"}', values: 0x95}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x1 1x9}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x1 60+60x9}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x1 -1800x9}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x1 -1700x9}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x1 1x9}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x1 60+60x9}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="lost"}', values: _x1 -1790x9}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x1 -1700x9}
+      - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: _x1 1x9}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x1 60+60x9}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="c:1", cluster="east", quorum="lost"}', values: _x1 10x9}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x1 50x9}
+    alert_rule_test:
+      - {<<: *cluster, eval_time: 3m}
+
+  - name: both machines are reset, and corosync does not start
+    interval: 1m
+    input_series:
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x9}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x9}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x1 0x9}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x1 60+60x9}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x1 1x9}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x1 50x9}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x1 0x9}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x1 60+60x9}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="lost"}', values: _x1 1x9}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x1 50x9}
+    alert_rule_test:
+      - {<<: *cluster, eval_time: 3m}
+
+  - name: machines of two clusters are reset
+    interval: 1m
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="1", node="node1"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="2", node="node2"}', values: 0x95}
+      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="3", node="node3"}', values: 0x95}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x9}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x9}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x3 61x9}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 170x9}
+      - {series: 'up{job="corosync", instance="x:1", cluster="west"}', values: 1x12}
+      - {series: 'up{job="corosync", instance="y:1", cluster="west"}', values: 1x12}
+      - {series: 'corosync_up{job="corosync", instance="x:1", cluster="west"}', values: _x3 1x9}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="x:1", cluster="west"}', values: _x3 180+60x9}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="x:1", cluster="west", quorum="lost"}', values: _x3 61x9}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="x:1", cluster="west"}', values: _x3 170x9}
+    alert_rule_test:
+      - {alertname: CorosyncClusterReset, eval_time: 6m}
+
+  - name: the disk of a is full, that of b stalls, that of c is full for three minutes, and that of d is slow
+    interval: 1m
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x12}
+      - {series: 'corosync_exporter_storage_up{job="corosync", instance="a:1", cluster="east"}', values: 1 0x11}
+      - {series: 'corosync_exporter_storage_unsynced_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x12}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x12}
+      - {series: 'corosync_exporter_storage_up{job="corosync", instance="b:1", cluster="east"}', values: 1x12}
+      - {series: 'corosync_exporter_storage_unsynced_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0 70+60x11}
+      - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: 1x12}
+      - {series: 'corosync_exporter_storage_up{job="corosync", instance="c:1", cluster="east"}', values: 1 0x2 1x8}
+      - {series: 'corosync_exporter_storage_unsynced_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0 10+60x2 0x8}
+      - {series: 'corosync_up{job="corosync", instance="d:1", cluster="east"}', values: 1x12}
+      - {series: 'corosync_exporter_storage_up{job="corosync", instance="d:1", cluster="east"}', values: 1x12}
+      - {series: 'corosync_exporter_storage_unsynced_seconds{job="corosync", instance="d:1", cluster="east"}', values: 20x12}
+    alert_rule_test:
+      - {alertname: CorosyncStorageFails, eval_time: 5m}
+      - alertname: CorosyncStorageFails
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
+            exp_annotations:
+              summary: The exporter cannot write its record, so a reset of this machine would leave no evidence.
+              description: "For five minutes, the record on a:1 of cluster east has not reached the disk in time, or not at all."
+              runbook_url: http://a:1/runbook#corosyncstoragefails
+          - exp_labels: {severity: warning, job: corosync, instance: "b:1", cluster: east}
+            exp_annotations:
+              summary: The exporter cannot write its record, so a reset of this machine would leave no evidence.
+              description: "For five minutes, the record on b:1 of cluster east has not reached the disk in time, or not at all."
+              runbook_url: http://b:1/runbook#corosyncstoragefails
