@@ -92,12 +92,20 @@ add_library(record STATIC
   record/writer.cpp)
 target_link_libraries(record PUBLIC model PRIVATE fmt::fmt-header-only nlohmann_json::nlohmann_json)
 
+add_library(checks STATIC
+  checks/option_checks.cpp
+  checks/review.cpp
+  checks/table.cpp
+  checks/totem_checks.cpp
+  checks/vote_checks.cpp)
+target_link_libraries(checks PUBLIC model PRIVATE fmt::fmt-header-only)
+
 add_library(exposition STATIC
   exposition/families.cpp
   exposition/process.cpp
   exposition/renderer.cpp
   exposition/text.cpp)
-target_link_libraries(exposition PUBLIC model prometheus-cpp::core)
+target_link_libraries(exposition PUBLIC checks model prometheus-cpp::core)
 
 # The pages' shells, compiled in: no file has to be found when the program runs.
 include(status/runbook.cmake)
@@ -111,6 +119,8 @@ string(REPLACE "@COMMON_STYLE@\n" "${COMMON_STYLE}" RUNBOOK_SHELL "${RUNBOOK_SHE
 configure_file(status/shell.cpp.in status/shell.cpp @ONLY)
 
 add_library(status STATIC
+  status/configuration_card.cpp
+  status/configuration_json.cpp
   status/change_words.cpp
   status/elements.cpp
   status/html.cpp
@@ -126,7 +136,7 @@ add_library(status STATIC
   status/timeline_json.cpp
   status/words.cpp
   ${CMAKE_CURRENT_BINARY_DIR}/status/shell.cpp)
-target_link_libraries(status PUBLIC model PRIVATE fmt::fmt-header-only nlohmann_json::nlohmann_json)
+target_link_libraries(status PUBLIC checks model PRIVATE fmt::fmt-header-only nlohmann_json::nlohmann_json)
 
 add_library(web STATIC
   web/access.cpp
@@ -171,7 +181,7 @@ endif()
 
 add_library(options STATIC options/options.cpp)
 target_include_directories(options SYSTEM PRIVATE ${CLI11_INCLUDE_DIR})
-target_link_libraries(options PUBLIC web)
+target_link_libraries(options PUBLIC checks web)
 
 add_library(endpoints STATIC program/endpoints.cpp program/recording.cpp)
 target_link_libraries(endpoints PUBLIC exposition options record status system web)

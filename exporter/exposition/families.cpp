@@ -7,6 +7,7 @@
 #include <utility>
 #include <variant>
 
+#include "checks/review.h"
 #include "exposition/family.h"
 #include "model/connect_block.h"
 #include "model/foretell.h"
@@ -422,6 +423,17 @@ void present_families(const View& view, const FamilySink& sink) {
   if (const Totem* const totem = view.totem()) {
     add_totem(sink, *totem);
   }
+}
+
+void finding_families(const View& view, const checks::Policy& policy, const FamilySink& sink) {
+  Family family{"corosync_config_finding"};
+  if (const auto review = checks::review_of(view, policy)) {
+    for (const checks::Finding& finding : review->findings) {
+      family.add(1, {{"check", std::string{finding.check}},
+                     {"severity", std::string{name_of(finding.severity)}}});
+    }
+  }
+  family.give_to(sink);
 }
 
 void history_families(const ClusterState& state, const FamilySink& sink) {

@@ -14,6 +14,7 @@
 #include <optional>
 #include <string>
 
+#include "checks/policy.h"
 #include "model/cluster_state.h"
 #include "model/history.h"
 #include "model/view.h"
@@ -26,6 +27,10 @@ using FamilySink = std::function<void(const prometheus::MetricFamily&)>;
 // What corosync reports now. Unknown values are absent. The cluster's name and the local node's id
 // stay while corosync is down.
 void present_families(const model::View& view, const FamilySink& sink);
+
+// What the checks find in the configuration.
+void finding_families(const model::View& view, const checks::Policy& policy,
+                      const FamilySink& sink);
 
 // What the exporter has observed since it started.
 void history_families(const model::ClusterState& state, const FamilySink& sink);

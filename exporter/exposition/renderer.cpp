@@ -24,13 +24,17 @@ std::string text_of(const Build& build) {
 
 }  // namespace
 
-std::string glance(const ClusterState& state, SteadyTime now, const Build& build) {
+std::string glance(const ClusterState& state, SteadyTime now, const Build& build,
+                   const checks::Policy& policy) {
   std::string text;
-  present_families(View{state, now}, to(text));
+  const View view{state, now};
+  present_families(view, to(text));
+  finding_families(view, policy, to(text));
   return text + text_of(build);
 }
 
-Renderer::Renderer(const Build& build) : build_{text_of(build)} {}
+Renderer::Renderer(const Build& build, checks::Policy policy)
+    : build_{text_of(build)}, policy_{std::move(policy)} {}
 
 std::string Renderer::text(const std::shared_ptr<const ClusterState>& state, SteadyTime now,
                            const Self& self, const std::string& process) {
@@ -56,7 +60,9 @@ Renderer::Page Renderer::page(const std::shared_ptr<const ClusterState>& state, 
       std::string text;
       // The length usually changes little.
       text.reserve(lasting_.text ? lasting_.text->text().size() : 0);
-      present_families(View{*state, known}, to(text));
+      const View view{*state, known};
+      present_families(view, to(text));
+      finding_families(view, policy_, to(text));
       history_families(*state, to(text));
       text += build_;
       lasting_ = {.state = state,

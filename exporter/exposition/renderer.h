@@ -20,11 +20,11 @@ namespace corosync_exporter::exposition {
 
 // A page with what corosync reports now. It has no values that only a running exporter can collect.
 [[nodiscard]] std::string glance(const model::ClusterState& state, SteadyTime now,
-                                 const Build& build);
+                                 const Build& build, const checks::Policy& policy = {});
 
 class Renderer {
  public:
-  explicit Renderer(const Build& build);
+  explicit Renderer(const Build& build, checks::Policy policy = {});
 
   // `now` must not be earlier than the publication of `state`. `self` and `process` describe the
   // exporter at this moment. `process` is the text of the process's families, and may be empty.
@@ -50,6 +50,7 @@ class Renderer {
                           const Self& self, const std::string& process);
 
   const std::string build_;
+  const checks::Policy policy_;
   Mutex mutex_;
   Lasting lasting_ GUARDED_BY(mutex_);
   // A loss of quorum ends at the time of its callback, a moment before the new state is published.

@@ -579,6 +579,15 @@ inline constexpr auto totem_table = std::to_array<Description>({
      .more = "The value may be too high by up to a third of the token timeout, because corosync "
              "measures it with a timer.",
      .source = "cmap `stats.schedmiss.0.delay`"},
+    {.name = "corosync_config_finding",
+     .labels = "check severity",
+     .unit = "1",
+     .lifetime = Lifetime::reading,
+     .help = "A check has found a problem in the configuration of corosync; always 1.",
+     .more = "`severity` is `warning` or `info`. A [check](checks.md) that finds nothing has no "
+             "series. `--no-collector.totem` does not remove this family.",
+     .source =
+         "cmap `quorum.`, `nodelist.`, `totem.`, `runtime.config.totem.`; `votequorum_getinfo`"},
     {.name = "corosync_config_token_timeout_seconds",
      .unit = "seconds",
      .lifetime = Lifetime::reading,

@@ -24,6 +24,7 @@ using std::chrono::milliseconds;
 constexpr const char* poll_interval_flag = "--corosync.poll-interval";
 constexpr const char* stale_after_flag = "--corosync.stale-after";
 constexpr milliseconds shortest_poll{100};
+constexpr std::chrono::seconds watchdog_of_proxmox_ve{60};
 constexpr milliseconds longest = std::chrono::days{365};
 
 // Paths that the exporter uses for something else.
@@ -112,6 +113,22 @@ std::string parse_telemetry_path(const std::string& text) {
     refuse(text, "is already used for another page");
   }
   return text;
+}
+
+std::optional<milliseconds> parse_watchdog_timeout(const std::string& text) {
+  const milliseconds timeout = parse_duration(text);
+  return timeout.count() > 0 ? std::optional{timeout} : std::nullopt;
+}
+
+std::string parse_check(const std::string& text) {
+  std::string names;
+  for (const std::string_view name : checks::check_names()) {
+    if (name == text) {
+      return text;
+    }
+    names.append(names.empty() ? "" : ", ").append(name);
+  }
+  refuse(text, "is not a check: use one of " + names);
 }
 
 LogLevel parse_level(const std::string& text) {
@@ -269,6 +286,18 @@ void describe(CLI::App& app, Options& options) {
       "Directory of the record of events, which survives a reset of the machine. Default: "
       "$STATE_DIRECTORY; without it, nothing is stored",
       [&](const auto& value) { options.storage_path = value; });
+  add(app, "--fencing.watchdog-timeout", "DURATION",
+      "Time after which a watchdog resets a node without quorum, for the check "
+      "slower_than_watchdog; 0 if there is none. Default: 60s on Proxmox VE, otherwise 0",
+      [&](const auto& value) {
+        options.check_policy.watchdog_timeout = parse_watchdog_timeout(value);
+      });
+  add(
+      app, "--config.ignore-check", "CHECK",
+      "Do not make this check of corosync's configuration, such as single_link. Repeatable. "
+      "Default: none",
+      [&](const auto& value) { options.check_policy.ignored.insert(parse_check(value)); },
+      Repeat::allowed);
   add(app, "--log.level", "LEVEL", "debug, info, warn or error. Default: info",
       [&](const auto& value) { options.log_level = parse_level(value); });
   add(app, "--log.format", "FORMAT", "logfmt or json. Default: logfmt",
@@ -316,9 +345,13 @@ std::optional<std::filesystem::path> storage_directory(const Options& options,
   return options.storage_path || first.empty() ? options.storage_path : first;
 }
 
-std::variant<Options, Information> parse(int argc, const char* const* argv) {
+std::variant<Options, Information> parse(int argc, const char* const* argv,
+                                         Distribution distribution) {
   refuse_empty_values({argv, static_cast<std::size_t>(argc)});
   Options options;
+  if (distribution == Distribution::proxmox_ve) {
+    options.check_policy.watchdog_timeout = watchdog_of_proxmox_ve;
+  }
   const auto default_addresses = std::exchange(options.listen_addresses, {});
   CLI::App app{"Prometheus exporter for Corosync's quorum.", "corosync-exporter"};
   describe(app, options);

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "base/log.h"
+#include "checks/policy.h"
 #include "web/listen_address.h"
 
 namespace corosync_exporter {
@@ -28,6 +29,7 @@ struct Options {
   std::chrono::milliseconds poll_interval = std::chrono::seconds{5};
   std::chrono::milliseconds stale_after = std::chrono::seconds{15};
   std::optional<std::filesystem::path> storage_path{};  // as given; see storage_directory
+  checks::Policy check_policy{};
   LogLevel log_level = LogLevel::info;
   LogFormat log_format = LogFormat::logfmt;
   bool once = false;
@@ -55,7 +57,11 @@ class UsageError : public std::runtime_error {
 [[nodiscard]] std::optional<std::filesystem::path> storage_directory(const Options& options,
                                                                      const char* state_directory);
 
+// Some defaults depend on it.
+enum class Distribution { other, proxmox_ve };
+
 // Throws UsageError. REQUIRES: the arguments of main.
-[[nodiscard]] std::variant<Options, Information> parse(int argc, const char* const* argv);
+[[nodiscard]] std::variant<Options, Information> parse(
+    int argc, const char* const* argv, Distribution distribution = Distribution::other);
 
 }  // namespace corosync_exporter

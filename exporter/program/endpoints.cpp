@@ -94,7 +94,8 @@ web::Response ready(const EndpointData& data) {
 status::Status status_now(const EndpointData& data) {
   const auto snapshot = newest(data);
   const auto waiting_since = data.waiting_since();
-  status::Status status = status::status_of(*snapshot, current_moment(), waiting_since);
+  status::Status status =
+      status::status_of(*snapshot, current_moment(), waiting_since, data.check_policy);
   if (data.recorder != nullptr) {
     add_storage(status, data.recorder->storage(status.now.steady));
   }

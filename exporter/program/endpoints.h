@@ -25,7 +25,8 @@ struct EndpointData {
   const web::RequestCounter& requests;
   const web::LiveConfig& web_config;
   std::function<std::optional<SteadyTime>()> waiting_since;  // of the current call to corosync
-  record::Recorder* recorder = nullptr;                      // null if nothing is stored
+  checks::Policy check_policy{};
+  record::Recorder* recorder = nullptr;  // null if nothing is stored
 };
 
 // `data` must outlive the routes. The routes keep `renderer` alive.

@@ -59,6 +59,11 @@ constexpr std::chrono::milliseconds disk_patience{800};
 // HTTP handlers take about a millisecond. One that takes this long hangs.
 constexpr std::chrono::seconds handler_patience{30};
 
+// Not by /etc/pve: that is a FUSE mount which depends on corosync, so looking at it may hang.
+Distribution distribution() {
+  return access("/usr/bin/pveversion", F_OK) == 0 ? Distribution::proxmox_ve : Distribution::other;
+}
+
 watch::Timing timing(const Options& options) {
   return {.poll_interval = options.poll_interval, .stale_after = options.stale_after};
 }
@@ -195,11 +200,13 @@ int serve(const Options& options, const Logger& log) {
                                 const auto waiting = watcher.waiting();
                                 return waiting ? std::optional{waiting->since} : std::nullopt;
                               },
+                          .check_policy = options.check_policy,
                           .recorder = recording ? &recording->recorder() : nullptr};
   std::optional<web::Server> server{
       std::in_place,
       options.listen_addresses,
-      endpoints(options, data, std::make_shared<exposition::Renderer>(build())),
+      endpoints(options, data,
+                std::make_shared<exposition::Renderer>(build(), options.check_policy)),
       web_config,
       requests,
       log};
@@ -272,8 +279,8 @@ int look_once(const Options& options, const Logger& log, Then then) {
 }
 
 int print_once(const Options& options, const Logger& log) {
-  return look_once(options, log, [](const model::ClusterState& state, SteadyTime now) {
-    if (!print(exposition::glance(state, now, build()))) {
+  return look_once(options, log, [&](const model::ClusterState& state, SteadyTime now) {
+    if (!print(exposition::glance(state, now, build(), options.check_policy))) {
       return exit_failure;
     }
     return is_up(state, now) ? EXIT_SUCCESS : exit_unknown;
@@ -317,7 +324,7 @@ int main(int argc, char** argv) {
   limit_malloc();
   std::signal(SIGPIPE, SIG_IGN);  // the exporter goes on if nobody reads its log or an answer
   try {
-    const auto wish = parse(argc, argv);
+    const auto wish = parse(argc, argv, distribution());
     if (const auto* information = std::get_if<Information>(&wish)) {
       return print(information->text) ? EXIT_SUCCESS : exit_failure;
     }

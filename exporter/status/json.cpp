@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "status/configuration_json.h"
 #include "status/json_values.h"
 #include "status/may_stop_json.h"
 #include "status/timeline_json.h"
@@ -180,6 +181,9 @@ std::string status_json(const Status& status, std::string_view version, std::str
   }
   object["nodes"] = list(status.nodes, [&](const NodeView& one) { return node(one, status.now); });
   object["warnings"] = list(status.warnings, warning);
+  if (status.configuration) {
+    object["configuration"] = configuration_json(*status.configuration);
+  }
   object["sources"] = list(status.sources, source);
   add_timeline(object, status);
   return document(object);

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "model/connect_block.h"
+#include "status/configuration_card.h"
 #include "status/elements.h"
 #include "status/html.h"
 #include "status/may_stop.h"
@@ -651,8 +652,8 @@ Html content(const Status& status, const PageFrame& frame) {
   html << "<main id='status' class='" << name_of(status.verdict) << "' data-version='"
        << frame.version << "' data-title='" << title(status) << "' data-icon='"
        << look_of(status.verdict).favicon << "'>" << verdict(status) << votes(status)
-       << warnings(status) << reset_card(status) << nodes(status) << timeline_card(status)
-       << facts(status) << "</main>";
+       << warnings(status) << reset_card(status) << configuration_card(status.configuration)
+       << nodes(status) << timeline_card(status) << facts(status) << "</main>";
   return html;
 }
 

@@ -381,7 +381,8 @@ void judge(Status& status, const View& view, const Timeline& timeline,
 
 }  // namespace
 
-Status status_of(const Snapshot& snapshot, Moment now, std::optional<SteadyTime> waiting_since) {
+Status status_of(const Snapshot& snapshot, Moment now, std::optional<SteadyTime> waiting_since,
+                 const checks::Policy& policy) {
   const ClusterState& state = snapshot.state;
   const Timeline& timeline = *snapshot.timeline;
   const View view{state, now.steady};
@@ -425,6 +426,7 @@ Status status_of(const Snapshot& snapshot, Moment now, std::optional<SteadyTime>
   if (const Totem* const totem = view.totem()) {
     status.crypto = totem->settings.crypto;
   }
+  status.configuration = review_of(view, policy);
   status.warnings = warnings_of(status, view);
   return status;
 }

@@ -14,6 +14,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checks/review.h"
 #include "model/cluster_state.h"
 #include "model/foretell.h"
 #include "model/history.h"
@@ -151,6 +152,7 @@ struct Status {
   std::optional<model::DeviceConfiguration> device{};  // also empty if none is configured
   std::vector<NodeView> nodes{};                       // by id
   std::vector<Warning> warnings{};
+  std::optional<checks::Review> configuration{};
   std::vector<SourceView> sources{};
 
   std::uint64_t quorum_losses = 0;
@@ -161,7 +163,8 @@ struct Status {
 // `waiting_since`: of the current call to corosync, if there is one.
 // REQUIRES: `snapshot.timeline` is not null.
 [[nodiscard]] Status status_of(const model::Snapshot& snapshot, Moment now,
-                               std::optional<SteadyTime> waiting_since = {});
+                               std::optional<SteadyTime> waiting_since = {},
+                               const checks::Policy& policy = {});
 
 // Adds the record, and a warning if it fails.
 void add_storage(Status& status, model::Storage storage);

@@ -135,6 +135,14 @@ add_unit_tests(libqb_tests MEASURES_TIME
   SOURCES libqb_test.cpp
   LIBRARIES project_options corosync_libraries)
 
+add_unit_tests(checks_tests
+  SOURCES
+    checks/checks_test.cpp
+    checks/document_test.cpp
+  LIBRARIES checks print_model)
+target_compile_definitions(checks_tests PRIVATE
+  CHECKS_DOCUMENT="${PROJECT_SOURCE_DIR}/docs/checks.md")
+
 add_unit_tests(exposition_tests
   SOURCES
     families_test.cpp
@@ -149,6 +157,7 @@ target_compile_definitions(exposition_tests PRIVATE
 
 add_unit_tests(status_tests
   SOURCES
+    checks/card_test.cpp
     golden_status_test.cpp
     may_stop_test.cpp
     runbook_test.cpp

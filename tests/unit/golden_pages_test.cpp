@@ -8,6 +8,7 @@
 #include <ostream>
 #include <string>
 
+#include "checks/configured.h"
 #include "exposition/process.h"
 #include "exposition/renderer.h"
 #include "golden.h"
@@ -85,6 +86,7 @@ INSTANTIATE_TEST_SUITE_P(
                       GoldenCase{"device_absent", device_absent(), serving()},
                       GoldenCase{"device_stopped", device_stopped(), serving()},
                       GoldenCase{"waiting_for_all", waiting_for_all(), serving()},
+                      GoldenCase{"misconfigured", misconfigured(), serving()},
                       GoldenCase{"shrunk", shrunk(), serving()},
                       GoldenCase{"clock_stepped", clock_stepped(), serving()},
                       GoldenCase{"stale", stale(), serving(18750ms)},

@@ -17,6 +17,7 @@
 #include <utility>
 #include <vector>
 
+#include "checks/configured.h"
 #include "golden.h"
 #include "print_model.h"
 #include "status/json.h"
@@ -253,7 +254,8 @@ INSTANTIATE_TEST_SUITE_P(
         GoldenStatus{"waiting_for_all", waiting_for_all()},
         GoldenStatus{"tie_breaker", tie_breaker()},
         GoldenStatus{"cut_off_with_wait_for_all", cut_off_with_wait_for_all()},
-        GoldenStatus{"shrunk", shrunk()}, GoldenStatus{"clock_stepped", clock_stepped()},
+        GoldenStatus{"misconfigured", misconfigured()}, GoldenStatus{"shrunk", shrunk()},
+        GoldenStatus{"clock_stepped", clock_stepped()},
         GoldenStatus{"no_cluster_name", no_cluster_name()},
         GoldenStatus{"mtu_fallen", mtu_fallen()}, GoldenStatus{"stale", stale()},
         GoldenStatus{"busy", busy(20s)}, GoldenStatus{"busy_for_a_moment", busy(5s)},

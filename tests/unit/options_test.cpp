@@ -16,9 +16,11 @@ using std::chrono::milliseconds;
 using std::chrono::seconds;
 using Arguments = std::vector<const char*>;
 
-std::variant<Options, Information> parse(Arguments arguments) {
+std::variant<Options, Information> parse(Arguments arguments,
+                                         Distribution distribution = Distribution::other) {
   arguments.insert(arguments.begin(), "corosync-exporter");
-  return corosync_exporter::parse(static_cast<int>(arguments.size()), arguments.data());
+  return corosync_exporter::parse(static_cast<int>(arguments.size()), arguments.data(),
+                                  distribution);
 }
 
 Options options(const Arguments& arguments) { return std::get<Options>(parse(arguments)); }
@@ -66,6 +68,28 @@ TEST(OptionsTest, EveryFlagReachesItsOption) {
   EXPECT_EQ(given.log_level, LogLevel::debug);
   EXPECT_EQ(given.log_format, LogFormat::json);
   EXPECT_TRUE(given.once);
+}
+
+TEST(OptionsTest, OnlyProxmoxVeHasAWatchdogByDefault) {
+  const auto timeout = [](const Arguments& arguments, Distribution distribution) {
+    return std::get<Options>(parse(arguments, distribution)).check_policy.watchdog_timeout;
+  };
+  EXPECT_EQ(timeout({}, Distribution::other), std::nullopt);
+  EXPECT_EQ(timeout({}, Distribution::proxmox_ve), seconds{60});
+  EXPECT_EQ(timeout({"--fencing.watchdog-timeout=0"}, Distribution::proxmox_ve), std::nullopt);
+  EXPECT_EQ(timeout({"--fencing.watchdog-timeout=2m"}, Distribution::other), seconds{120});
+}
+
+TEST(OptionsTest, ChecksAreIgnoredByName) {
+  const Options given =
+      options({"--config.ignore-check=single_link", "--config.ignore-check", "even_votes"});
+  EXPECT_EQ(given.check_policy.ignored,
+            (decltype(checks::Policy::ignored){"even_votes", "single_link"}));
+  EXPECT_EQ(complaint({"--config.ignore-check=links"}),
+            "--config.ignore-check: \"links\" is not a check: use one of will_not_start, "
+            "option_disabled, slower_than_watchdog, consensus_too_short, two_node_with_more_nodes, "
+            "qnetd_on_a_node, no_fault_tolerance, even_votes, device_does_not_fit, "
+            "last_man_standing_unsafe, single_link, not_encrypted");
 }
 
 TEST(OptionsTest, MayStopIsAboutThisNodeOrTheNamedNodes) {

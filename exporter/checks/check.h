@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// One check of the configuration: what it gets, what it returns, and how it is documented.
+//
+// A check is a pure function. It judges the configuration and not the moment, so its result does
+// not change when nodes leave or join. If a fact that it needs is unknown, it finds nothing.
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "model/facts.h"
+#include "model/running_configuration.h"
+#include "model/view.h"
+
+namespace corosync_exporter::checks {
+
+// A warning raises an alert. `info` is advice: the vendors' own tools write such configurations.
+enum class Severity { warning, info };
+
+// Refers to a state, which must outlive it. A pointer is null if its value is unknown.
+struct Facts {
+  const model::View& view;
+  const model::RunningConfiguration& running;
+  const model::QuorumOptions* configured = nullptr;  // also null without a quorum provider
+  const model::Votes* in_force = nullptr;
+  std::size_t nodes = 0;  // in the node list; without one, those that were seen
+  std::optional<std::chrono::milliseconds> watchdog_timeout{};
+};
+
+// Both are whole sentences, with this cluster's own numbers.
+struct Problem {
+  std::string message{};
+  std::string advice{};  // what to change
+};
+
+// The texts are Markdown, for docs/checks.md.
+struct Check {
+  std::string_view name;  // stable: users write it into alerts and flags
+  Severity severity{};
+  std::optional<Problem> (*find)(const Facts&) = nullptr;
+  std::string_view finds;
+  std::string_view remedy;
+  std::string_view source;
+};
+
+// All checks, the most urgent first.
+[[nodiscard]] std::span<const Check> all_checks();
+
+}  // namespace corosync_exporter::checks

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// The condition and the sentences of each check. table.cpp says what each of them finds, and why.
+#pragma once
+
+#include <optional>
+
+#include "checks/check.h"
+
+namespace corosync_exporter::checks {
+
+// option_checks.cpp: the options of votequorum, and the quorum device
+[[nodiscard]] std::optional<Problem> will_not_start(const Facts& facts);
+[[nodiscard]] std::optional<Problem> option_disabled(const Facts& facts);
+[[nodiscard]] std::optional<Problem> two_node_with_more_nodes(const Facts& facts);
+[[nodiscard]] std::optional<Problem> qnetd_on_a_node(const Facts& facts);
+[[nodiscard]] std::optional<Problem> device_does_not_fit(const Facts& facts);
+[[nodiscard]] std::optional<Problem> last_man_standing_unsafe(const Facts& facts);
+
+// vote_checks.cpp: what the votes can tolerate
+[[nodiscard]] std::optional<Problem> no_fault_tolerance(const Facts& facts);
+[[nodiscard]] std::optional<Problem> even_votes(const Facts& facts);
+
+// totem_checks.cpp: timeouts and network
+[[nodiscard]] std::optional<Problem> slower_than_watchdog(const Facts& facts);
+[[nodiscard]] std::optional<Problem> consensus_too_short(const Facts& facts);
+[[nodiscard]] std::optional<Problem> single_link(const Facts& facts);
+[[nodiscard]] std::optional<Problem> not_encrypted(const Facts& facts);
+
+}  // namespace corosync_exporter::checks

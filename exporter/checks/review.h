@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// Makes the checks on a state. Metrics, page and JSON all use this function, so they agree.
+//
+// Pure. It uses only what was read anyway, so it costs corosync nothing.
+#pragma once
+
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "checks/check.h"
+#include "checks/policy.h"
+#include "model/view.h"
+
+namespace corosync_exporter::checks {
+
+[[nodiscard]] std::string_view name_of(Severity severity);
+
+struct Finding {
+  std::string_view check{};
+  Severity severity{};
+  Problem problem{};
+};
+
+struct Review {
+  std::vector<Finding> findings{};  // in the order of the table, so warnings come first
+  bool is_complete = true;          // false if most facts are unknown after a rejected reload
+  Policy policy{};
+};
+
+// Empty while the configuration is unknown.
+[[nodiscard]] std::optional<Review> review_of(const model::View& view, const Policy& policy);
+
+}  // namespace corosync_exporter::checks

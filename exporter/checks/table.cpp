@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+// All checks of the configuration. docs/checks.md is made from this table.
+#include <algorithm>
+#include <array>
+
+#include "checks/check.h"
+#include "checks/conditions.h"
+
+namespace corosync_exporter::checks {
+namespace {
+
+constexpr auto table = std::to_array<Check>({
+    {.name = "will_not_start",
+     .severity = Severity::warning,
+     .find = will_not_start,
+     .finds = "Corosync runs with quorum options that it will refuse at its next start. A reload "
+              "only logs the conflict. The usual case is a quorum device beside `two_node`, "
+              "`last_man_standing`, `auto_tie_breaker` or `allow_downscale`, or one without the "
+              "`votes` that `expected_votes` or weighted nodes require.",
+     .remedy = "Resolve the conflict that the finding names, and reload, before any node restarts.",
+     .source = "`votequorum_readconfig` in corosync's `exec/votequorum.c`"},
+    {.name = "option_disabled",
+     .severity = Severity::warning,
+     .find = option_disabled,
+     .finds = "An option is configured, and corosync has turned it off or will do so at its next "
+              "start: `two_node` beside `auto_tie_breaker`; `auto_tie_breaker` with an odd number "
+              "of votes and no `wait_for_all`, or with an invalid `auto_tie_breaker_node`. Also "
+              "`two_node` or a quorum device that is blocked by an option which was removed from "
+              "the file, but stays in force until corosync restarts.",
+     .remedy = "Remove the option, or add what it needs. Only `two_node` and the votes change with "
+               "a reload; the other options need a restart of the whole cluster.",
+     .source = "`votequorum_readconfig` in corosync's `exec/votequorum.c`"},
+    {.name = "slower_than_watchdog",
+     .severity = Severity::warning,
+     .find = slower_than_watchdog,
+     .finds = "`token` and `consensus` in force add up to more than three quarters of "
+              "`--fencing.watchdog-timeout`. That is how long the other nodes need for a new "
+              "membership after a crash, so their watchdogs may reset them, too. With corosync's "
+              "defaults and a watchdog of 60 s, this begins at 29 nodes.",
+     .remedy = "Lower `token_coefficient` or `token`. Proxmox VE creates new clusters with "
+               "`token_coefficient: 125`.",
+     .source = "Proxmox VE Administration Guide, \"Changing the Token Coefficient\""},
+    {.name = "consensus_too_short",
+     .severity = Severity::warning,
+     .find = consensus_too_short,
+     .finds = "With three or more nodes, `consensus` is less than 1.2 times the configured "
+              "`token`, or not more than the token timeout in force. That timeout grows by "
+              "`token_coefficient` with each node after the second, and a configured `consensus` "
+              "does not. Nodes may then drop each other while a membership forms.",
+     .remedy = "Remove `consensus`. Corosync then uses 1.2 times the token timeout in force.",
+     .source = "corosync.conf(5)"},
+    {.name = "two_node_with_more_nodes",
+     .severity = Severity::warning,
+     .find = two_node_with_more_nodes,
+     .finds = "`two_node` is configured, and there are more than two nodes. Each part of one or "
+              "two nodes then needs only one vote, so both sides of a split can stay quorate.",
+     .remedy = "Remove `two_node`.",
+     .source = "votequorum(5); `calculate_quorum` in corosync's `exec/votequorum.c`"},
+    {.name = "qnetd_on_a_node",
+     .severity = Severity::warning,
+     .find = qnetd_on_a_node,
+     .finds = "The host of the quorum device is a name or an address of a node. If that node "
+              "fails, the device's vote is lost with it. The exporter cannot see corosync-qnetd in "
+              "a guest of the cluster, which has the same flaw.",
+     .remedy = "Run corosync-qnetd on a machine that does not depend on the cluster.",
+     .source = "corosync-qnetd(8)"},
+    {.name = "no_fault_tolerance",
+     .severity = Severity::info,
+     .find = no_fault_tolerance,
+     .finds = "There are two or more nodes, and the crash of one of them costs the quorum although "
+              "all are present. The usual case is two nodes with neither `two_node` nor a quorum "
+              "device. This check needs a node list.",
+     .remedy = "Add a node or a quorum device, or give each node the same votes.",
+     .source = "votequorum(5)"},
+    {.name = "even_votes",
+     .severity = Severity::info,
+     .find = even_votes,
+     .finds = "The votes are an even number, four or more, and there is neither a quorum device "
+              "nor a tie breaker. A split into equal halves stops both.",
+     .remedy = "Add a quorum device or a node, or set `auto_tie_breaker`.",
+     .source = "votequorum(5)"},
+    {.name = "device_does_not_fit",
+     .severity = Severity::info,
+     .find = device_does_not_fit,
+     .finds = "The algorithm of the quorum device does not fit the cluster. `ffsplit` is meant for "
+              "an even number of nodes, and corosync-qdevice runs it only if the device and each "
+              "node have exactly one vote. `lms` needs one vote less than all nodes together.",
+     .remedy = "Set the device's `votes` to 1 for `ffsplit`, and remove it for `lms`. With an odd "
+               "number of nodes, remove the device or use `lms`.",
+     .source = "corosync-qdevice(8)"},
+    {.name = "last_man_standing_unsafe",
+     .severity = Severity::info,
+     .find = last_man_standing_unsafe,
+     .finds = "`last_man_standing` is configured without `wait_for_all`, or a node does not have "
+              "exactly one vote.",
+     .remedy = "Set `wait_for_all: 1` and give each node one vote, or remove `last_man_standing`.",
+     .source = "votequorum(5)"},
+    {.name = "single_link",
+     .severity = Severity::info,
+     .find = single_link,
+     .finds = "There are two or more nodes, and one link between them. That is usual in clouds and "
+              "on bonded interfaces.",
+     .remedy = "Give each node a `ring1_addr` on a separate network.",
+     .source = "Proxmox VE Administration Guide, \"Cluster Manager\""},
+    {.name = "not_encrypted",
+     .severity = Severity::info,
+     .find = not_encrypted,
+     .finds = "The traffic between the nodes is not encrypted.",
+     .remedy = "Create a key with corosync-keygen, copy it to all nodes, and set `crypto_cipher` "
+               "and `crypto_hash`. Corosync 3 encrypts only with the transport `knet`.",
+     .source = "corosync.conf(5)"},
+});
+static_assert(std::ranges::is_sorted(table, {}, &Check::severity));
+
+}  // namespace
+
+std::span<const Check> all_checks() { return table; }
+
+}  // namespace corosync_exporter::checks

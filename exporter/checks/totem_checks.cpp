@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/format.h>
+
+#include <chrono>
+#include <cstddef>
+#include <string>
+
+#include "checks/conditions.h"
+
+namespace corosync_exporter::checks {
+namespace {
+
+using std::chrono::milliseconds;
+
+// From this number of nodes on, corosync adds token_coefficient to the token timeout.
+constexpr std::size_t coefficient_from_nodes = 3;
+
+// "3.65 s", to the millisecond.
+std::string seconds_text(milliseconds duration) {
+  return fmt::format("{:.10g} s", std::chrono::duration<double>{duration}.count());
+}
+
+// 1.2 times the token timeout, rounded down as in totemconfig.c.
+milliseconds usual_consensus(milliseconds token) {
+  constexpr int fifths = 5;
+  return token + token / fifths;
+}
+
+}  // namespace
+
+std::optional<Problem> slower_than_watchdog(const Facts& facts) {
+  const auto& token = facts.running.token_timeout;
+  const auto& consensus = facts.running.consensus_timeout;
+  if (!token || !consensus || !facts.watchdog_timeout) {
+    return std::nullopt;
+  }
+  const milliseconds limit = *facts.watchdog_timeout * 3 / 4;
+  if (*token + *consensus <= limit) {
+    return std::nullopt;
+  }
+  return Problem{
+      .message = fmt::format(
+          "After a crash, a new membership takes {} (token {} + consensus {}), and the watchdog "
+          "resets a node after {}. One crash may reset all nodes.",
+          seconds_text(*token + *consensus), seconds_text(*token), seconds_text(*consensus),
+          seconds_text(*facts.watchdog_timeout)),
+      .advice = fmt::format(
+          "Lower {} until both timeouts together are at most {}.",
+          facts.nodes >= coefficient_from_nodes ? "token_coefficient or token" : "token",
+          seconds_text(limit))};
+}
+
+// corosync.conf(5) asks for 1.2 times the token timeout, and calls it risky if consensus is not
+// longer than that timeout. Vendors apply the factor to the configured token: crmsh up to 4.3
+// writes 5000 and 6000, and SUSE's values for Azure are 30000 and 36000. So it is accepted that
+// token_coefficient uses up a part of this margin, but not all of it.
+std::optional<Problem> consensus_too_short(const Facts& facts) {
+  const auto& token = facts.running.token_timeout;
+  const auto& consensus = facts.running.consensus_timeout;
+  if (facts.nodes < coefficient_from_nodes || !token || !consensus ||
+      *consensus >= usual_consensus(*token)) {
+    return std::nullopt;
+  }
+  const auto& configured = facts.running.configured_token;
+  const bool is_unknown = !facts.running.quorum;  // and so is the configured token
+  if (*consensus > *token &&
+      (is_unknown || (configured && *consensus >= usual_consensus(*configured)))) {
+    return std::nullopt;
+  }
+  return Problem{
+      .message =
+          fmt::format("The consensus timeout of {} is too short for the token timeout, which "
+                      "is {} with {} nodes. Nodes may drop each other while a membership "
+                      "forms.",
+                      seconds_text(*consensus), seconds_text(*token), facts.nodes),
+      .advice = fmt::format("Remove consensus from corosync.conf. Corosync then uses {}.",
+                            seconds_text(usual_consensus(*token)))};
+}
+
+std::optional<Problem> single_link(const Facts& facts) {
+  if (facts.nodes < 2 || facts.running.links != 1U) {
+    return std::nullopt;
+  }
+  const auto& info = facts.view.state().info;
+  const bool is_knet = info && info->transport == "knet";
+  return Problem{
+      .message =
+          fmt::format("The {} nodes have one link, so a fault of that network splits the cluster.",
+                      facts.nodes),
+      .advice = is_knet ? "Add a second link on a separate network."
+                        : "Add a second link on a separate network. That needs the transport knet, "
+                          "or rrp_mode in corosync 2."};
+}
+
+std::optional<Problem> not_encrypted(const Facts& facts) {
+  // Only the statistics of the totem collector show what corosync does by default.
+  const model::Totem* const totem = facts.view.totem();
+  const auto& crypto =
+      facts.running.crypto || totem == nullptr ? facts.running.crypto : totem->settings.crypto;
+  if (!facts.running.quorum || !crypto || crypto->cipher != "none") {
+    return std::nullopt;
+  }
+  const auto& info = facts.view.state().info;
+  const bool is_knet = info && info->transport == "knet";
+  return Problem{
+      .message =
+          crypto->hash == "none"
+              ? "The traffic between the nodes is neither encrypted nor signed, so anyone on "
+                "that network can read it and join in."
+              : "The traffic between the nodes is signed, but not encrypted.",
+      .advice =
+          fmt::format("Set crypto_cipher and crypto_hash, with the same authkey on all nodes.{}",
+                      is_knet ? "" : " In corosync 3, that needs the transport knet.")};
+}
+
+}  // namespace corosync_exporter::checks

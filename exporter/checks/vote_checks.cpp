@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <bitset>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "checks/conditions.h"
+#include "model/foretell.h"
+
+namespace corosync_exporter::checks {
+namespace {
+
+using model::NodeId;
+
+// votequorum keeps the required votes in one byte, so its rules do not hold for more votes.
+constexpr std::size_t most_required_votes = 255;
+
+// The cluster with all of its configured nodes. The votes of a quorum device are taken as cast, so
+// they are subtracted from the required ones. Empty without a complete node list.
+std::optional<model::Partition> whole_cluster(const Facts& facts) {
+  if (facts.configured == nullptr || facts.in_force == nullptr) {
+    return std::nullopt;
+  }
+  const std::uint64_t device = facts.in_force->qdevice.value_or(0);
+  const std::uint64_t expected = std::max<std::uint64_t>(
+      facts.configured->expected_votes.value_or(0), listed_votes(*facts.configured) + device);
+  const std::uint64_t required = expected / 2 + 1;
+  model::Partition whole;
+  whole.expected = static_cast<std::uint32_t>(expected);
+  whole.required = static_cast<std::uint32_t>(required - std::min(required, device));
+  whole.two_node = facts.in_force->two_node;
+  whole.auto_tie_breaker = facts.in_force->auto_tie_breaker;
+  whole.rules = facts.view.quorum_rules();
+  for (const auto& [id, node] : facts.view.state().nodes) {
+    if (node.configured) {
+      whole.members[id] = node.configured_votes;
+    }
+  }
+  if (whole.members.size() != facts.configured->node_votes.size() ||
+      required > most_required_votes) {
+    return std::nullopt;
+  }
+  return whole;
+}
+
+// Whether some of the nodes together have exactly `votes`. REQUIRES: at most most_required_votes.
+bool can_add_up_to(const std::vector<std::uint32_t>& node_votes, std::size_t votes) {
+  std::bitset<most_required_votes + 1> sums{1};
+  for (const std::uint32_t own : node_votes) {
+    sums |= sums << own;
+  }
+  return sums.test(votes);
+}
+
+}  // namespace
+
+std::optional<Problem> no_fault_tolerance(const Facts& facts) {
+  const auto whole = whole_cluster(facts);
+  if (!whole || whole->members.size() < 2) {
+    return std::nullopt;
+  }
+  const std::uint64_t all = listed_votes(*facts.configured);
+  std::vector<std::string> needed;
+  for (const auto& [id, own] : whole->members) {
+    if (all - own < whole->required &&
+        foretell(*whole, {id}, model::Stop::crash).outlook == model::Outlook::lost) {
+      needed.push_back(facts.view.state().nodes.at(id).name.value_or(to_string(id)));
+    }
+  }
+  if (needed.empty()) {
+    return std::nullopt;
+  }
+  const bool is_each = needed.size() == whole->members.size();
+  const std::string who = !is_each             ? fmt::format("{}", fmt::join(needed, " or "))
+                          : needed.size() == 2 ? "either node"
+                                               : "any node";
+  const char* advice = "Add a node or a quorum device.";
+  if (facts.configured->expected_votes > all + facts.in_force->qdevice.value_or(0)) {
+    advice = "Remove expected_votes, which is more than all votes together.";
+  } else if (facts.nodes > 2) {
+    advice = "Give each node the same votes.";
+  }
+  return Problem{
+      .message = fmt::format("The crash of {} costs the quorum, even if all {} nodes are "
+                             "present: {} of {} votes are needed.",
+                             who, facts.nodes, whole->expected / 2 + 1, whole->expected),
+      .advice = advice};
+}
+
+std::optional<Problem> even_votes(const Facts& facts) {
+  const model::QuorumOptions* const options = facts.configured;
+  if (options == nullptr || facts.in_force == nullptr || options->has_device ||
+      facts.in_force->auto_tie_breaker || facts.in_force->two_node) {
+    return std::nullopt;
+  }
+  const bool has_node_list = !options->node_votes.empty();
+  const std::uint64_t votes =
+      has_node_list ? listed_votes(*options) : options->expected_votes.value_or(0);
+  const std::uint64_t half = votes / 2;
+  if (votes < 4 || votes % 2 != 0 || half >= most_required_votes ||
+      (has_node_list && !can_add_up_to(options->node_votes, half))) {
+    return std::nullopt;
+  }
+  return Problem{
+      .message = fmt::format(
+          "The cluster has {0} votes. If it splits into {1} and {1}, neither half has quorum.",
+          votes, half),
+      .advice = "Add a quorum device or a node, or set auto_tie_breaker."};
+}
+
+}  // namespace corosync_exporter::checks

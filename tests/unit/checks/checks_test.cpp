@@ -1,0 +1,257 @@
+// SPDX-License-Identifier: Apache-2.0
+// Each check with configurations that it must report, and with neighbours that it must not.
+// tests/cluster/test_checks.py and test_checks_at_start.py compare the checks with corosync itself.
+#include <gtest/gtest.h>
+
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checks/configured.h"
+#include "checks/review.h"
+
+namespace corosync_exporter::checks {
+namespace {
+
+using namespace model;
+
+constexpr auto two_node = &QuorumOptions::two_node;
+constexpr auto tie_breaker = &QuorumOptions::auto_tie_breaker;
+constexpr auto last_man = &QuorumOptions::last_man_standing;
+constexpr auto downscale = &QuorumOptions::allow_downscale;
+
+Configured two() { return Configured{}.nodes({1, 1}); }
+Configured three() { return {}; }
+Configured four() { return Configured{}.nodes({1, 1, 1, 1}); }
+Configured unlisted() {
+  Configured cluster = Configured{}.nodes({});
+  cluster.quorum.lists_this_node = false;
+  return cluster;
+}
+Crypto plain(const std::string& hash = "none") {
+  return {.model = "none", .cipher = "none", .hash = hash};
+}
+
+std::optional<Review> review(const Story& story, const Policy& policy = {.watchdog_timeout = 60s}) {
+  return review_of(View{story.state(), story.now().steady}, policy);
+}
+
+using Names = std::vector<std::string_view>;
+Names found(const Story& story, const Policy& policy = {.watchdog_timeout = 60s}) {
+  Names names;
+  const Review made = review(story, policy).value_or(Review{});
+  for (const Finding& finding : made.findings) {
+    names.push_back(finding.check);
+  }
+  return names;
+}
+
+struct Case {
+  std::string_view check;
+  Configured cluster;
+  std::string_view says{};  // a part of its sentences; empty if it must find nothing
+};
+
+std::vector<Case> cases() {
+  return {
+      {"will_not_start", two().with(two_node).with_device("ffsplit", 1),
+       "because two_node and a quorum device"},
+      {"will_not_start", two().with(last_man).with_device("ffsplit", 1),
+       "Remove last_man_standing or the device"},
+      {"will_not_start", two().with(tie_breaker).with_device("ffsplit", 1),
+       "Remove auto_tie_breaker or the device"},
+      {"will_not_start", two().with(downscale).with_device("ffsplit", 1),
+       "Remove allow_downscale or the device"},
+      {"will_not_start", three().with(tie_breaker).with(last_man), "Set wait_for_all: 1"},
+      {"will_not_start", two().expected(3).with_device("lms", {}), "remove expected_votes: 3"},
+      {"will_not_start", two().nodes({2, 1}).with_device("lms", {}), "not every node has one vote"},
+      {"will_not_start", two().expected(3).with_device("lms", 2),
+       "expected_votes (3) or lower the device's votes (2)"},
+      {"will_not_start", unlisted(), "this node is not in the node list"},
+      {"will_not_start", unlisted().expected(3)},
+      {"will_not_start", two().expected(3).with_device("ffsplit", 1)},
+      {"will_not_start", three().with(tie_breaker).with(last_man).wait_for_all(true)},
+      {"will_not_start",
+       three().with(tie_breaker).with_device("lms", {})},  // corosync turns it off
+
+      {"option_disabled", two().with(two_node).with(tie_breaker), "turns two_node off"},
+      {"option_disabled", three().with(tie_breaker), "is odd (3)"},
+      {"option_disabled",
+       four().with(tie_breaker).with(&QuorumOptions::has_invalid_tie_breaker_node), "is not valid"},
+      {"option_disabled", two().with(two_node).still_in_force({.auto_tie_breaker = true}),
+       "two_node off, because auto_tie_breaker from an earlier"},
+      {"option_disabled", two().with_device("lms", {}).still_in_force({.auto_tie_breaker = true}),
+       "device off, because auto_tie_breaker"},
+      {"option_disabled", two().with_device("lms", {}).still_in_force({.last_man_standing = true}),
+       "device off, because last_man_standing"},
+      {"option_disabled", two().with_device("lms", {}).still_in_force({.allow_downscale = true}),
+       "device off, because allow_downscale"},
+      {"option_disabled", three().with(tie_breaker).wait_for_all(true)},
+      {"option_disabled", four().with(tie_breaker)},
+      {"option_disabled",
+       two().with(two_node).still_in_force({})},  // the votes were read before a reload
+      {"option_disabled", three().with(tie_breaker).with(last_man)},  // will_not_start
+
+      // Corosync's defaults with 29 and 28 nodes.
+      {"slower_than_watchdog", three().timeouts({}, 20550ms, 24660ms),
+       "takes 45.21 s (token 20.55 s + consensus 24.66 s)"},
+      {"slower_than_watchdog", three().timeouts({}, 19900ms, 23880ms)},
+      {"slower_than_watchdog", two().timeouts({}, 20000ms, 25001ms),
+       "Lower token until both timeouts together are at most 45 s"},
+      {"slower_than_watchdog", two().timeouts({}, 20000ms, 25000ms)},
+
+      {"consensus_too_short", three().timeouts(5000ms, 5650ms, 5999ms),
+       "Corosync then uses 6.78 s"},
+      {"consensus_too_short", three().timeouts(5000ms, 5650ms, 6000ms)},
+      {"consensus_too_short", four().timeouts(5000ms, 6300ms, 6000ms),
+       "of 6 s is too short for the token timeout, which is 6.3 s with 4 nodes"},
+      {"consensus_too_short", three().timeouts({}, 3650ms, 4379ms), "of 4.379 s"},
+      {"consensus_too_short", three().timeouts({}, 3654ms, 4384ms)},  // rounded down by corosync
+      {"consensus_too_short", two().timeouts(5000ms, 5000ms, 1000ms)},
+
+      {"two_node_with_more_nodes", three().with(two_node), "has 3 nodes"},
+      {"two_node_with_more_nodes", two().with(two_node)},
+
+      {"qnetd_on_a_node", two().with_device("ffsplit", 1, "node2.example.org"),
+       "node2.example.org, is the node node2"},
+      {"qnetd_on_a_node", two().with_device("ffsplit", 1, "node3")},
+
+      {"no_fault_tolerance", two(),
+       "either node costs the quorum, even if all 2 nodes are present: 2 of 2 votes"},
+      {"no_fault_tolerance", two().with(tie_breaker), "crash of node1 costs"},
+      {"no_fault_tolerance", three().nodes({1, 1, 3}), "crash of node3 costs"},
+      {"no_fault_tolerance", three().nodes({2, 2, 0}), "node1 or node2"},
+      {"no_fault_tolerance", three().expected(4), "Remove expected_votes"},
+      {"no_fault_tolerance", three().nodes({2, 1, 1}).with(tie_breaker), "crash of node1 costs"},
+      {"no_fault_tolerance", three().nodes({1, 1, 2}).with(tie_breaker)},
+      {"no_fault_tolerance", two().with(two_node)},
+      {"no_fault_tolerance", two().with_device("ffsplit", 1)},
+      {"no_fault_tolerance", two().nodes({1})},
+      {"no_fault_tolerance", unlisted().expected(2)},
+
+      {"even_votes", four(), "has 4 votes. If it splits into 2 and 2"},
+      {"even_votes", three().nodes({3, 2, 1}), "into 3 and 3"},
+      {"even_votes", unlisted().expected(8), "has 8 votes"},
+      {"even_votes", three().nodes({2, 2, 2})},  // no split is even
+      {"even_votes", three().nodes({4000000000, 4000000000})},
+      {"even_votes", four().with(tie_breaker)},
+      {"even_votes", four().with_device("ffsplit", 1)},
+      {"even_votes", two()},
+
+      {"device_does_not_fit", three().with_device("ffsplit", 1), "this cluster has 3"},
+      {"device_does_not_fit", two().with_device("", {}), "they are not set"},
+      {"device_does_not_fit", four().with_device("ffsplit", 3), "they are 3"},
+      {"device_does_not_fit", two().nodes({2, 1}).with_device("ffsplit", 1), "nodes have 2, 1"},
+      {"device_does_not_fit", three().with_device("lms", 1), "which is 2, and the device has 1"},
+      {"device_does_not_fit", three().with_device("lms", 2)},
+      {"device_does_not_fit", three().with_device("lms", {})},
+      {"device_does_not_fit", four().with_device("ffsplit", 1)},
+
+      {"last_man_standing_unsafe", three().with(last_man), "without wait_for_all"},
+      {"last_man_standing_unsafe", three().nodes({1, 2, 1}).with(last_man).wait_for_all(true),
+       "nodes have 1, 2, 1"},
+      {"last_man_standing_unsafe", three().with(last_man).wait_for_all(true)},
+      {"last_man_standing_unsafe", two().with(last_man).with(two_node)},  // implies wait_for_all
+
+      {"single_link", three().links(1), "The 3 nodes have one link"},
+      {"single_link", three().nodes({1}).links(1)},
+      {"single_link", three().links({})},
+
+      {"not_encrypted", three().crypto(plain()), "neither encrypted nor signed"},
+      {"not_encrypted", three().crypto(plain("sha256")), "signed, but not encrypted"},
+      {"not_encrypted", three().crypto(Crypto{.cipher = "unknown", .hash = "sha256"})},
+      {"not_encrypted", three().crypto({})},
+  };
+}
+
+std::string sentences(const Case& row) {
+  const Review made = review(row.cluster.story()).value_or(Review{});
+  for (const Finding& finding : made.findings) {
+    if (finding.check == row.check) {
+      return finding.problem.message + " " + finding.problem.advice;
+    }
+  }
+  return {};
+}
+
+TEST(ChecksTest, EachFindsItsCasesAndNotTheirNeighbours) {
+  int number = 0;
+  for (const Case& row : cases()) {
+    SCOPED_TRACE("case " + std::to_string(++number) + ", of " + std::string{row.check});
+    const std::string said = sentences(row);
+    EXPECT_EQ(said.empty(), row.says.empty()) << said;
+    EXPECT_NE(said.find(row.says), std::string::npos) << said;
+  }
+}
+
+TEST(ChecksTest, EachHasCasesOfBothKinds) {
+  std::set<std::string_view> finding;
+  std::set<std::string_view> silent;
+  for (const Case& row : cases()) {
+    (row.says.empty() ? silent : finding).insert(row.check);
+  }
+  const Names names = check_names();
+  EXPECT_EQ(finding, std::set(names.begin(), names.end()));
+  EXPECT_EQ(silent, finding);
+}
+
+TEST(ChecksTest, FindNothingInASoundCluster) {
+  const auto sound = review(three().story());
+  ASSERT_TRUE(sound);
+  EXPECT_TRUE(sound->findings.empty());
+  EXPECT_TRUE(sound->is_complete);
+}
+
+TEST(ChecksTest, AnIgnoredCheckIsNotMade) {
+  EXPECT_EQ(found(misconfigured()), (Names{"will_not_start", "single_link"}));
+  EXPECT_EQ(found(misconfigured(), {.ignored = {"will_not_start"}}), Names{"single_link"});
+}
+
+TEST(ChecksTest, WithoutAWatchdogNoTimeoutIsTooLong) {
+  EXPECT_EQ(found(three().timeouts({}, 1h, 2h).story(), {}), Names{});
+}
+
+TEST(ChecksTest, FindingsDoNotDependOnWhoIsPresent) {
+  Story story = four().story();
+  form(story, ring(1, 12), false, ids({1}), {}, ids({2, 3, 4}));
+  story.read(VotesRead{{.expected = 1, .highest_expected = 1, .present = 1, .required = 1}});
+  EXPECT_EQ(found(story), Names{"even_votes"});
+}
+
+TEST(ChecksTest, NothingIsKnownWithoutCmap) {
+  EXPECT_FALSE(review(misconfigured().then(ReadingFailed{.source = Source::cmap})));
+  EXPECT_FALSE(review(misconfigured().disconnect()));
+  EXPECT_FALSE(review(misconfigured().wait(20s)));
+}
+
+TEST(ChecksTest, ThoseThatNeedTheOptionsInForceSayNothingWithoutVotequorum) {
+  Story story = four().nodes({1, 1, 2}).links(1).story();
+  EXPECT_EQ(found(story), (Names{"no_fault_tolerance", "even_votes", "single_link"}));
+  EXPECT_EQ(found(story.then(ReadingFailed{.source = Source::votequorum})), Names{"single_link"});
+}
+
+TEST(ChecksTest, WithoutAQuorumProviderItsOptionsMeanNothing) {
+  Story story = no_provider();
+  story.read(three().with(two_node).with(last_man).with_device("ffsplit", 2).links(1).reading());
+  EXPECT_EQ(found(story), Names{"single_link"});
+}
+
+TEST(ChecksTest, AfterARejectedReloadOnlyTheTimeoutsInForceAreJudged) {
+  ConfigurationRead reading = three().reading();
+  reading.running = RunningConfiguration{.token_timeout = 30650ms, .consensus_timeout = 36000ms};
+  const Story story = misconfigured().read(reading);
+  EXPECT_EQ(found(story), Names{"slower_than_watchdog"});
+  EXPECT_FALSE(review(story).value_or(Review{}).is_complete);
+}
+
+TEST(ChecksTest, TheStatisticsShowWhetherCorosyncEncryptsByDefault) {
+  Totem statistics = totem();
+  EXPECT_EQ(found(three().crypto({}).story().read(TotemRead{statistics})), Names{});
+  statistics.settings.crypto = plain();
+  EXPECT_EQ(found(three().crypto({}).story().read(TotemRead{statistics})), Names{"not_encrypted"});
+}
+
+}  // namespace
+}  // namespace corosync_exporter::checks

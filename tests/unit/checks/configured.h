@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+// Stories of clusters with a given configuration.
+#pragma once
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "stories.h"
+
+namespace corosync_exporter::model {
+
+// By default, a cluster in which no check finds anything.
+struct Configured {
+  QuorumOptions quorum{.node_votes = {1, 1, 1}, .lists_this_node = true};
+  RunningConfiguration running{
+      .links = 2,
+      .configured_token = 3000ms,
+      .crypto = Crypto{.model = "nss", .cipher = "aes256", .hash = "sha256"},
+      .token_timeout = 3650ms,
+      .consensus_timeout = 4380ms};
+  std::optional<DeviceConfiguration> device{};
+  std::optional<Votes> in_force{};  // if empty, the configured options are in force
+
+  Configured& nodes(std::vector<std::uint32_t> node_votes) {
+    quorum.node_votes = std::move(node_votes);
+    return *this;
+  }
+  Configured& with(bool QuorumOptions::*option) {
+    quorum.*option = true;
+    return *this;
+  }
+  Configured& wait_for_all(bool waits) {
+    quorum.wait_for_all = waits;
+    return *this;
+  }
+  Configured& expected(std::uint32_t expected_votes) {
+    quorum.expected_votes = expected_votes;
+    return *this;
+  }
+  Configured& with_device(const std::string& algorithm, std::optional<std::uint32_t> device_votes,
+                          const std::string& host = "arbiter") {
+    quorum.has_device = true;
+    quorum.device_votes = device_votes;
+    device = DeviceConfiguration{.model = "net", .host = host, .algorithm = algorithm};
+    return *this;
+  }
+  Configured& timeouts(std::optional<std::chrono::milliseconds> configured,
+                       std::chrono::milliseconds token, std::chrono::milliseconds consensus) {
+    running.configured_token = configured;
+    running.token_timeout = token;
+    running.consensus_timeout = consensus;
+    return *this;
+  }
+  Configured& links(std::optional<std::uint32_t> count) {
+    running.links = count;
+    return *this;
+  }
+  Configured& crypto(std::optional<Crypto> protection) {
+    running.crypto = std::move(protection);
+    return *this;
+  }
+  Configured& still_in_force(const Votes& options) {
+    in_force = options;
+    return *this;
+  }
+
+  [[nodiscard]] ConfigurationRead reading() const {
+    ConfigurationRead read = configuration({});
+    for (std::uint32_t i = 0; i < quorum.node_votes.size(); ++i) {
+      read.nodes[id(i + 1)] = {.name = "node" + std::to_string(i + 1),
+                               .configured = true,
+                               .votes = quorum.node_votes[i]};
+    }
+    read.device = device;
+    RunningConfiguration all = running;
+    all.quorum = quorum;
+    read.running = all;
+    return read;
+  }
+
+  // All nodes are members.
+  [[nodiscard]] Story story() const {
+    Votes all = in_force.value_or(Votes{.two_node = quorum.two_node,
+                                        .last_man_standing = quorum.last_man_standing,
+                                        .auto_tie_breaker = quorum.auto_tie_breaker});
+    std::vector<NodeId> members;
+    for (std::uint32_t i = 0; i < quorum.node_votes.size(); ++i) {
+      members.push_back(id(i + 1));
+      all.nodes[id(i + 1)] = {.votes = quorum.node_votes[i], .qdevice = Qdevice{}};
+      all.present += quorum.node_votes[i];
+    }
+    if (quorum.has_device) {
+      all.qdevice = quorum.device_votes.value_or(all.present - 1);
+    }
+    all.expected =
+        std::max(quorum.expected_votes.value_or(0), all.present + all.qdevice.value_or(0));
+    all.highest_expected = all.expected;
+    all.required = all.two_node && members.size() <= 2 ? 1 : all.expected / 2 + 1;
+    Story told = Story{}.connect();
+    form(told, ring(1, 8), true, members);
+    return read(told, all, reading()).wait(1s);
+  }
+};
+
+// A quorum device was added beside two_node, and corosync has reloaded.
+inline Story misconfigured() {
+  return Configured{}
+      .nodes({1, 1})
+      .with(&QuorumOptions::two_node)
+      .with_device("ffsplit", 1)
+      .timeouts(3000ms, 3000ms, 3600ms)
+      .links(1)
+      .story();
+}
+
+}  // namespace corosync_exporter::model
