@@ -338,7 +338,8 @@ STUCK_SYNC = Fault(
 ENDLESS_SYNCS = Fault(
     'two of three nodes do not hear each other', _deafen_1_and_3,
     critical('CorosyncQuorumLost', 30) | critical('CorosyncSyncStuck', 120) | warning('CorosyncQuorumAtRisk', 120),
-    quiet=warning('CorosyncLinkDown', 60))
+    # Which of them fires depends on whether the first sync without node 3 ends.
+    maybe=frozenset(warning('CorosyncLinkDown', 0) | warning('CorosyncMemberMissing', 0)))
 
 ALL = [
     ALL_APART,
