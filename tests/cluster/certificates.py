@@ -35,9 +35,10 @@ class Authority:
         self._own = self._make('ca', _OF_A_CA)
         self.certificate = self._own.certificate
 
-    def issue(self, name, key='ec'):
-        """A certificate for this machine's loopback addresses, for servers and clients."""
-        return self._make(name, _OF_A_HOST, '-CA', self._own.certificate, '-CAkey', self._own.key,
+    def issue(self, name, key='ec', names=()):
+        """A certificate for this machine's loopback addresses and for `names`, for servers and clients."""
+        extensions = (*_OF_A_HOST[:-1], _OF_A_HOST[-1] + ''.join(f',DNS:{each}' for each in names))
+        return self._make(name, extensions, '-CA', self._own.certificate, '-CAkey', self._own.key,
                           key=key)
 
     def client_context(self, shown=None):

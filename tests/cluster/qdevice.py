@@ -30,9 +30,10 @@ class Qdevice:
         subprocess.run(lab.switch_command(
             'ip', 'address', 'add', f'{ARBITER}/24', 'dev', 'link0'), check=True)
 
-    def start_arbiter(self):
-        self._start('arbiter', self._lab.switch_command(
-            'sh', '-c', 'mkdir -p /run/corosync-qnetd && exec corosync-qnetd -f -4 -s off'))
+    def start_arbiter(self, node=None):
+        """On the switch, or where it should not run: on a node."""
+        command = ('sh', '-c', 'mkdir -p /run/corosync-qnetd && exec corosync-qnetd -f -4 -s off')
+        self._start('arbiter', self._lab.command(node, *command) if node else self._lab.switch_command(*command))
 
     def kill_arbiter(self):
         self._kill('arbiter')

@@ -1,0 +1,80 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A cluster with an exporter on each node as the package sets it up, for questions before a stop."""
+
+import json
+import pathlib
+import subprocess
+
+import case
+from prophecy import ANSWERS
+from waiting import wait_until
+
+SCRIPT = pathlib.Path(__file__).resolve().parents[2] / 'deploy' / 'may-stop'
+
+PORT = case.FIRST_PORT
+
+# A sync waits for a quorum device, and a ring that cannot be formed takes several tries.
+DECIDE_SECONDS = 40
+
+
+def address_of(node):
+    return f'10.77.0.{node}'
+
+
+def url_of(node):
+    return f'http://{address_of(node)}:{PORT}'
+
+
+class MaintenanceCase(case.ClusterCase):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        hosts = cls.work / 'hosts'
+        hosts.write_text('127.0.0.1 localhost\n' + ''.join(f'{address_of(n)} node{n}\n' for n in cls.lab.nodes))
+        for node in cls.lab.nodes:
+            subprocess.run(cls.lab.command(node, 'mount', '--bind', hosts, '/etc/hosts'), check=True)
+
+    def start_exporters(self, *flags, **how):
+        """Each node's exporter listens on the default port, on its link and on localhost."""
+        self.exporters = {}
+        for node in self.lab.nodes:
+            hosts = [address_of(node)] + (['127.0.0.1'] if self.exporters else [])  # the first one has it already
+            self.exporters[node] = self.start_exporter(
+                node, '--corosync.poll-interval=1s', *flags,
+                *(f'--web.listen-address={host}:{PORT}' for host in hosts), **how)
+
+    def wait_for_answer(self, asked, about, may_stop, cause):
+        """Waits until the exporter of node `asked` gives this answer, and returns it."""
+        def answer():
+            said = self.exporters[asked].get(f'/api/v1/may-stop?node={about}')
+            document = json.loads(said.body)
+            self.assertEqual((document.get('may_stop'), document.get('cause')), (may_stop, cause), document)
+            self.assertIs(ANSWERS[said.status], may_stop)
+            return document
+        return wait_until(answer, DECIDE_SECONDS, f'node {asked} answers about node {about}')
+
+    def metric(self, asked, about):
+        return self.exporters[asked].page().find('corosync_quorate_without_node', node_id=str(about))
+
+    def warnings(self, node):
+        return {warning['kind'] for warning in self.exporters[node].status()['warnings']}
+
+    def wait_for_script(self, node, arguments, status):
+        """Runs deploy/may-stop on the node until it exits with this status, and returns its output."""
+        def output():
+            done = subprocess.run(self.lab.command(node, SCRIPT, *arguments), capture_output=True, text=True,
+                                  timeout=120)
+            self.assertEqual(done.returncode, status, done.stdout + done.stderr)
+            self.assertNotRegex(done.stdout, 'is busy|been read yet|is forming')
+            return done.stdout + done.stderr
+        return wait_until(output, DECIDE_SECONDS, f'may-stop {arguments} exits with {status}')
+
+    def assert_quorate(self, nodes, quorate):
+        """Waits until corosync-quorumtool reports only these nodes as members, and this verdict."""
+        def is_reported(node):
+            status = self.lab.status(node)
+            return status and {member for member, _ in status.votes} == set(nodes) and status.quorate == quorate
+        for node in nodes:
+            wait_until(lambda: is_reported(node), DECIDE_SECONDS, f'node {node} in {nodes}: quorate is {quorate}')
+            # The tool asks for the verdict before the members, so that verdict may be from before the stop.
+            self.assertEqual(self.lab.status(node).quorate, quorate)

@@ -1,0 +1,87 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""deploy/may-stop on a real cluster: whom it asks, and when it does not say yes."""
+
+import case
+import certificates
+import namespaces
+from maintenance import PORT, MaintenanceCase, address_of, url_of
+
+YES = 'may stop: 2 of 3 votes would remain, 2 needed'
+ODD_NAME = 'a"b\\c&d=e'
+
+
+class ScriptTest(MaintenanceCase):
+    CONF = {'names': {3: ODD_NAME}}
+
+    def test_it_asks_each_member_once(self):
+        self.start_exporters()
+        expected = f'http://localhost:{PORT}: {YES}\n{url_of(2)}: {YES}\n{url_of(3)}: {YES}\n'
+        for arguments in (['node2'], ['2'], ['--local', '--strict'], [ODD_NAME]):
+            self.assertEqual(self.wait_for_script(1, arguments, 0), expected)
+        self.assertIn('must not stop', self.wait_for_script(1, ['node1,2'], 1))
+        self.assertIn('no member has the name or id no"de', self.wait_for_script(1, ['no"de'], 3))
+
+    def test_a_member_that_was_not_asked_is_no_yes(self):
+        self.start_exporters()
+        self.wait_for_script(1, ['node1', url_of(2), url_of(3) + '/'], 0)
+        self.assertIn('node 3: is a member, but',
+                      self.wait_for_script(1, ['node1', url_of(1), url_of(2), f'http://node2:{PORT}'], 3))
+        self.assertIn('node 1: is a member, but',
+                      self.wait_for_script(1, ['--strict', 'node1', url_of(2), url_of(3)], 3))
+
+    def test_an_exporter_that_does_not_answer_is_no_yes(self):
+        self.start_exporters()
+        self.exporters[2].stop()
+        self.assertIn(f'{url_of(2)}: does not answer', self.wait_for_script(1, ['--local'], 3))
+        self.assertIn('does not answer', self.wait_for_script(2, ['--local'], 3))
+        self.wait_for_script(1, ['1,3'], 1)
+        self.assertIn('HTTP status 404', self.wait_for_script(1, ['node1', url_of(3) + '/other'], 3))
+
+    def test_a_mistake_is_no_yes(self):
+        for arguments, words in (([], 'name a node'), ([''], 'name a node'), (['--force', '1'], 'unknown option'),
+                                 (['--exporter'], 'needs a URL'), (['--curl-config=/none', '1'], 'cannot read')):
+            self.assertIn(words, self.wait_for_script(1, arguments, 3))
+
+    def test_a_note_counts_only_with_strict(self):
+        self.start_exporters()
+        self.wait_for_script(1, ['--strict', 'node2'], 0)
+        self.lab.stop(2)
+        self.wait_for_script(1, ['--local'], 1)
+        self.lab.mend()
+        self.assertIn('; note: the membership changed', self.wait_for_script(1, ['node2'], 0))
+        self.assertIn('a note is no yes', self.wait_for_script(1, ['--strict', 'node2'], 3))
+
+
+class SecuredScriptTest(MaintenanceCase):
+    NODES = 2
+    CONF = {'quorum': {'two_node': 1}}
+
+    def test_it_works_with_https_and_a_password(self):
+        """The certificate has the names of the nodes, but not the addresses of their links."""
+        authority = certificates.Authority(self.work / 'ca')
+        issued = authority.issue('nodes', names=['node1', 'node2'])
+        web = self.work / 'web.yml'
+        web.write_text(f'tls_server_config: {{cert_file: {issued.certificate}, key_file: {issued.key}}}\n'
+                       f'basic_auth_users: {{admin: "{certificates.bcrypt("secret")}"}}\n')
+        self.start_exporters(f'--web.config.file={web}', client=namespaces.Client(
+            headers=certificates.basic('admin', 'secret'), tls=authority.client_context()))
+        trust = self.work / 'trust.curlrc'
+        trust.write_text(f'cacert = {authority.certificate}\n')
+        login = self.work / 'login.curlrc'
+        login.write_text(trust.read_text() + 'user = admin:secret\n')
+        first = f'--exporter=https://node1:{PORT}'
+
+        self.assertIn(f'https://node2:{PORT}: may stop',
+                      self.wait_for_script(1, [first, '--curl-config', login, '--local'], 0))
+        in_url = self.wait_for_script(
+            1, [f'--exporter=https://admin:secret@node1:{PORT}', '--curl-config', trust, '--local'], 0)
+        self.assertNotIn('secret', in_url)
+        self.assertIn('HTTP status 401', self.wait_for_script(1, [first, '--curl-config', trust, '--local'], 3))
+        self.assertIn('certificate', self.wait_for_script(1, [first, '--local'], 3))
+        self.assertIn('certificate', self.wait_for_script(
+            1, ['--curl-config', login, 'node1', f'https://{address_of(2)}:{PORT}'], 3))
+
+
+if __name__ == '__main__':
+    case.main('curl', 'openssl', https=True)
