@@ -37,6 +37,7 @@ export function clusterDashboard(): dashboard.Dashboard {
   links(builder);
   totem(builder);
   device(builder);
+  configuration(builder);
   exporter(builder);
   return builder.build();
 }
@@ -303,6 +304,18 @@ function device(builder: dashboard.DashboardBuilder): void {
     }, { width: 6, height: 6 }, p.now(largest('corosync_qdevice_votes'), '{{cluster}}'))
       .colorMode(p.plainNumbers)
       .noValue('No device'));
+}
+
+function configuration(builder: dashboard.DashboardBuilder): void {
+  builder
+    .withRow(new dashboard.RowBuilder('Configuration'))
+    .withPanel(p.tiles({
+      title: 'Findings',
+      description: 'The checks of the configuration that find something on any node. Normal: none, or only advice. WARNING: the cluster may fail at the next restart or fault. The status page of a node says what to change. Also empty while corosync does not answer.',
+    }, { width: 24, height: 4 }, p.now(`${ask.findings('warning')} or ${ask.findings('info')} * 0`, '{{check}}'))
+      .mappings(mapping(words.finding))
+      .thresholds(thresholds(colours.none))
+      .noValue('None'));
 }
 
 function exporter(builder: dashboard.DashboardBuilder): void {

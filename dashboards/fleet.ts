@@ -16,6 +16,7 @@ const orNone = (vector: string): string => `(${vector} or ${ask.knownClusters()}
 const missing = orNone(ask.by('count', ask.missing()));
 const silent = orNone(ask.by('count', ask.silentTargets()));
 const changes = ask.max(ask.increase('corosync_membership_changes_total', '1h'));
+const unsafe = ask.by('count', ask.findings('warning'));
 const trouble = [
   `${ask.split()} * 0 + ${Trouble.Split}`,
   `(${ask.verdict()} <= 0) + ${Trouble.NoQuorum}`, // or Unknown, because NobodyAnswers is 1 less
@@ -24,6 +25,7 @@ const trouble = [
   `${ask.by('group', ask.missing())} * 0 + ${Trouble.Look}`,
   `${ask.by('group', ask.silentTargets())} * 0 + ${Trouble.Look}`,
   `${ask.lessRedundant()} * 0 + ${Trouble.Look}`,
+  `${unsafe} * 0 + ${Trouble.Look}`,
   `${ask.reloadFailed()} * 0 + ${Trouble.Look}`,
   `${ask.justReset()} * 0 + ${Trouble.Look}`,
   `(${changes} >= ${FLAPPING}) * 0 + ${Trouble.Look}`,
@@ -83,7 +85,7 @@ function counts(builder: dashboard.DashboardBuilder): void {
 function clusters(builder: dashboard.DashboardBuilder): void {
   builder.withPanel(p.list({
     title: 'Clusters, worst first',
-    description: 'Split brain: two parts of the cluster are quorate. No quorum: no node is quorate. Unknown: no node answers. At risk: the next failure may end quorum, or some nodes are not quorate. Check: a node is missing or silent, a link is down, the vote of the quorum device is missing, corosync could not apply its new configuration, a machine was reset within the last hour, or the membership changes too often. Last reset: when a machine last stopped without a shutdown. The time without quorum is that of the worst node that answers now, in the selected time range; a node that reboots has no quorum for some seconds. Click a cluster to open its dashboard. Normal: all fine.',
+    description: 'Split brain: two parts of the cluster are quorate. No quorum: no node is quorate. Unknown: no node answers. At risk: the next failure may end quorum, or some nodes are not quorate. Check: a node is missing or silent, a link is down, the vote of the quorum device is missing, corosync could not apply its new configuration, a check of the configuration warns, a machine was reset within the last hour, or the membership changes too often. Last reset: when a machine last stopped without a shutdown. The time without quorum is that of the worst node that answers now, in the selected time range; a node that reboots has no quorum for some seconds. Click a cluster to open its dashboard. Normal: all fine.',
   }, { width: 24, height: 12 }, [
     { field: 'cluster', name: 'Cluster', link: TO_CLUSTER },
     { field: 'job', name: 'Job', width: 140 },
@@ -95,6 +97,7 @@ function clusters(builder: dashboard.DashboardBuilder): void {
     { field: 'Value #F', name: 'Changes, last hour', width: 150, decimals: 0, steps: thresholds('transparent', [FLAPPING, colours.warning]) },
     { field: 'Value #G', name: 'Without quorum, worst node', unit: 's', decimals: 1, steps: thresholds('transparent', [0.001, colours.warning]) },
     { field: 'Value #H', name: 'Last reset', width: 120, unit: 'dateTimeFromNow' },
+    { field: 'Value #I', name: 'Config warnings', width: 130, steps: thresholds('transparent', [1, colours.warning]) },
   ],
   trouble,
   ask.verdict(),
@@ -103,7 +106,8 @@ function clusters(builder: dashboard.DashboardBuilder): void {
   silent,
   changes,
   ask.max(ask.increase('corosync_quorum_lost_seconds_total', '$__range')),
-  `${ask.max(ask.series('corosync_host_last_reset_timestamp_seconds'))} * 1000`)
+  `${ask.max(ask.series('corosync_host_last_reset_timestamp_seconds'))} * 1000`,
+  `${unsafe} or ${ask.by('group', ask.of(ask.series('corosync_votequorum_expected_votes')))} * 0`)
     .sortBy(p.sorted(['State', 'descending'], ['Votes to spare', 'ascending'], ['Cluster', 'ascending']))
     .noValue('No cluster: does Prometheus scrape corosync-exporter?'));
 }

@@ -191,6 +191,11 @@ export class Questions {
     return this.by('group', this.of(`(abs(${this.series('corosync_exporter_time_seconds')} - ${found}) < 3600)`));
   }
 
+  // The checks of the configuration that find something of this severity on any node of a cluster.
+  findings(severity: 'warning' | 'info'): string {
+    return this.by('group', this.of(this.series('corosync_config_finding', `severity="${severity}"`)), 'check');
+  }
+
   // Clusters with a link between two members that is down, or with a member that lacks the quorum device's vote.
   lessRedundant(): string {
     const member = `${this.series('corosync_node_member')} == 1`;

@@ -64,6 +64,10 @@ export const words = {
     [2, 'Alive, not voting', colours.warning],
     [3, 'Votes', colours.good],
   ],
+  finding: [
+    [1, 'WARNING', colours.warning],
+    [0, 'Advice', colours.notice],
+  ],
   on: [[1, 'On', colours.notice]],
   trouble: [
     [Trouble.Split, 'Split brain', colours.bad],

@@ -654,6 +654,24 @@ groups:
           description: "The nodes of cluster {{ $labels.cluster }} run with {{ $value }} different configurations."
           runbook_url: http://{{ with query (printf "instance:corosync_cluster:info{cluster=%q} or on () instance:corosync_cluster:info" $labels.cluster) }}{{ . | sortByLabel "instance" | first | label "instance" }}{{ else }}NODE:10056{{ end }}/runbook#corosyncconfigsdiffer
 
+      # All nodes usually find the same, so the alert is about the cluster. Findings of severity `info` are advice.
+      - alert: CorosyncConfigUnsafe
+        expr: |
+          group by (job, cluster, check) (
+            corosync_config_finding{severity="warning"}
+            * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+          )
+        # A change of the configuration may take several steps.
+        for: 10m
+        # There are no findings while corosync restarts.
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The configuration of corosync works now, but may fail at the next restart or fault.
+          description: "The check {{ $labels.check }} finds a problem in cluster {{ $labels.cluster }}. The status page says what to change."
+          runbook_url: http://{{ with query (printf "instance:corosync_cluster:info{cluster=%q} or on () instance:corosync_cluster:info" $labels.cluster) }}{{ . | sortByLabel "instance" | first | label "instance" }}{{ else }}NODE:10056{{ end }}/runbook#corosyncconfigunsafe
+
       # corosync.conf has a quorum device, and a member does not cast its vote: the device is not registered
       # there, is not alive, or qnetd gave the vote to other nodes.
       - alert: CorosyncQdeviceNotVoting

@@ -220,6 +220,10 @@ def _reload_a_mistake_on_2_and_3(cluster):
     cluster.lab.reload(conf, {2: mistaken, 3: mistaken})
 
 
+def _configure_two_node(cluster):
+    cluster.lab.reload(cluster.lab.conf(quorum={'two_node': 1}))
+
+
 def _begin_without_node_4(cluster):
     conf = cluster.lab.conf()
     conf = conf.replace(lab.entry_of(4, conf), '')
@@ -426,6 +430,7 @@ ALL = [
           _expect_4_votes, warning('CorosyncQuorumAtRisk', 120)),
     Fault('two of three nodes cannot apply a new corosync.conf', _reload_a_mistake_on_2_and_3,
           warning('CorosyncReloadFailed', 300)),
+    Fault('three nodes are configured with two_node', _configure_two_node, warning('CorosyncConfigUnsafe', 600)),
     Fault('a fourth node is added', _add_node_4, nodes=4, prepare=_begin_without_node_4),
     Fault(f'corosync is restarted on all nodes one after the other, for {RESTART_SECONDS} s each',
           _restart_one_after_the_other, info('CorosyncQuorumLostBriefly', RESTART_SECONDS)),

@@ -204,15 +204,21 @@ class DashboardsTest(DashboardsCase):
                    'the panel shows the pause')
 
         self.assertEqual(self._fleet('H'), {}, 'no machine was reset')
+        self.assertEqual(self._fleet('I'), dict.fromkeys(CLUSTERS, 0), 'no check of the configuration warns')
         machine.reset(self.exporters[3])
         reset = time.time()
         self.lab.start(3)
-        self.exporters[3] = self._start_exporter(3, machine.flag)
+        self.exporters[3] = self._start_exporter(3, machine.flag, '--fencing.watchdog-timeout=1s')
         wait_until(lambda: self._fleet('H').keys() == CLUSTERS, case.NOTICE_SECONDS + SCRAPED_SECONDS,
                    'the table shows the reset')
         for milliseconds in self._fleet('H').values():
             self.assertTrue(self.start < milliseconds / 1000 < reset)
         self._expect(missing=set(), verdict=1, spare=1, state='Check', seconds=lab.SETTLE_SECONDS)
+        # The token timeout is too long for that watchdog.
+        wait_until(lambda: self._fleet('I') == dict.fromkeys(CLUSTERS, 1), case.POLL_SECONDS + SCRAPED_SECONDS,
+                   'the table counts the warning')
+        self.assertEqual(self._now('Findings', 'A', cluster='lab'),
+                         [({'cluster': 'lab', 'check': 'slower_than_watchdog'}, 1)])
 
         # Without its exporter, a node is silent, but still a member.
         self.exporters[3].stop()
