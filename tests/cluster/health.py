@@ -23,7 +23,10 @@ LINK_SECONDS = 5
 READING_SECONDS = 0.2
 
 LINK_FAMILIES = ('corosync_node_reachable', 'corosync_link_')
-TOTEM_FAMILIES = ('corosync_totem_', 'corosync_config_', 'corosync_ipc_', 'corosync_scheduling_')
+# Not corosync_config_finding, which belongs to no collector.
+TOTEM_FAMILIES = ('corosync_totem_', 'corosync_ipc_', 'corosync_scheduling_', 'corosync_config_token_',
+                  'corosync_config_consensus_', 'corosync_config_version', 'corosync_config_checksum',
+                  'corosync_config_last_reload_', 'corosync_config_crypto_')
 
 # The names that corosync uses: keys after stats.knet.nodeX.linkY., kinds of traffic, keys after
 # stats.srp., messages and phases of the totem protocol.

@@ -332,6 +332,14 @@ TEST_F(ConfigurationReaderTest, ReadsAllFieldsOfTheRunningConfiguration) {
   EXPECT_EQ(*reader_.cluster({}).running, expected);
 }
 
+TEST_F(ConfigurationReaderTest, TheRunningConfigurationIsReadAgainOnlyWhenItChanged) {
+  const auto first = reader_.cluster({}).running;
+  EXPECT_EQ(&*reader_.cluster({}).running, &*first);
+  fake_corosync::change(
+      [](Cluster& cluster) { cluster.cmap["quorum.two_node"] = std::uint8_t{1}; });
+  EXPECT_NE(reader_.cluster({}).running->quorum, first->quorum);
+}
+
 TEST_F(ConfigurationReaderTest, AfterARejectedReloadOnlyTheValuesInForceAreKnown) {
   EXPECT_NE(reader_.cluster({}).running->quorum, std::nullopt);
   fake_corosync::change([](Cluster& cluster) {

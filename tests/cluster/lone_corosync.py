@@ -1,0 +1,49 @@
+# SPDX-License-Identifier: Apache-2.0
+"""One corosync with any configuration, in a node of a lab that runs no other one."""
+
+import contextlib
+import pathlib
+import shutil
+import subprocess
+
+import exporter
+from exposition import Page
+from waiting import wait_until
+
+START_SECONDS = 20
+
+
+@contextlib.contextmanager
+def started(lab, node, conf):
+    """Starts corosync. Yields its lab.Status once it answers, or its exit status if it refuses to start."""
+    file = lab.etc(node) / 'corosync.conf'
+    original = file.read_text()
+    file.write_text(conf)
+    process = subprocess.Popen(lab.command(node, 'corosync', '-f'), stdin=subprocess.DEVNULL,
+                               stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+    try:
+        yield wait_until(lambda: process.poll() or lab.status(node), START_SECONDS,
+                         'corosync answers or ends', pause=0.05)
+    finally:
+        process.kill()
+        process.wait()
+        file.write_text(original)
+        # Each corosync leaves megabytes in the node's own /dev/shm.
+        for left in pathlib.Path(f'/proc/{lab.holder(node)}/root/dev/shm').glob('qb-*'):
+            if left.is_dir():
+                shutil.rmtree(left)
+            else:
+                left.unlink()
+
+
+def findings(page):
+    """{check: severity} of a page."""
+    return {dict(labels)['check']: dict(labels)['severity'] for labels in page.series('corosync_config_finding')}
+
+
+def findings_once(lab, node, *flags):
+    """The findings that --once prints."""
+    def page():
+        said = lab.run(node, exporter.program(), '--once', *flags)
+        return said if said and 'corosync_votequorum_flag' in said and 'corosync_cluster_info' in said else None
+    return findings(Page(wait_until(page, START_SECONDS, '--once has read the votes and the configuration')))

@@ -1,0 +1,188 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""The checks of the configuration on real corosyncs: each check beside a configuration that it must not report,
+the configurations of the vendors' tools, and reloads."""
+
+import case
+import lone_corosync
+from lab import Status, corosync_conf
+from lone_corosync import findings
+from waiting import wait_until
+
+WATCHDOG = '--fencing.watchdog-timeout=60s'
+NO_COLLECTORS = ('--no-collector.totem', '--no-collector.links')
+DEFAULTS = {'token': None, 'transport': None, 'crypto_cipher': None, 'crypto_hash': None}
+PLAIN = {'crypto_cipher': 'none', 'crypto_hash': 'none'}
+
+
+def device(algorithm='ffsplit', host='10.77.0.100', **more):
+    return more | {'net': {'host': host, 'algorithm': algorithm, 'tls': 'on'}}
+
+
+def conf(nodes, links=2, **changes):
+    return corosync_conf(nodes, links, **changes)
+
+
+class LoneCase(case.ClusterCase):
+    """The other nodes of each configuration do not exist."""
+
+    NODES = 1
+    LINKS = 2
+
+    def setUp(self):
+        super().setUp()
+        self.lab.stop(1)
+
+    def found(self, text, *flags):
+        with lone_corosync.started(self.lab, 1, text) as status:
+            if not isinstance(status, Status) and 'crypto_cipher: aes' not in text and 'secauth: on' not in text:
+                return None  # corosync may be built without udpu and unencrypted traffic
+            self.assertIsInstance(status, Status, 'corosync must start')
+            return lone_corosync.findings_once(self.lab, 1, *flags)
+
+
+class EachCheck(LoneCase):
+    def test_reports_its_configuration_and_not_the_neighbouring_one(self):
+        # test_checks_at_start.py has will_not_start, with which corosync cannot start.
+        for check, severity, reported, neighbour in (
+                ('option_disabled', 'warning', conf(3, quorum={'auto_tie_breaker': 1}),
+                 conf(3, quorum={'auto_tie_breaker': 1, 'wait_for_all': 1})),
+                ('slower_than_watchdog', 'warning', conf(29, totem={'token': 3000}),
+                 conf(29, totem={'token': 3000, 'token_coefficient': 125})),
+                ('consensus_too_short', 'warning', conf(5, totem={'token': 5000, 'consensus': 6000}),
+                 conf(5, totem={'token': 5001})),
+                ('two_node_with_more_nodes', 'warning', conf(3, quorum={'two_node': 1}),
+                 conf(2, quorum={'two_node': 1})),
+                ('qnetd_on_a_node', 'warning', conf(2, device=device(host='10.77.1.2', votes=1)),
+                 conf(2, device=device(host='10.77.1.20', votes=1))),
+                ('no_fault_tolerance', 'info', conf(3, votes={3: 3}), conf(4, votes={3: 2})),
+                ('even_votes', 'info', conf(4), conf(4, quorum={'auto_tie_breaker': 1})),
+                ('device_does_not_fit', 'info', conf(3, device=device(votes=1)), conf(3, device=device('lms'))),
+                ('last_man_standing_unsafe', 'info', conf(3, quorum={'last_man_standing': 1}),
+                 conf(3, quorum={'last_man_standing': 1, 'wait_for_all': 1})),
+                ('single_link', 'info', conf(3, links=1), conf(1, links=1))):
+            with self.subTest(check):
+                self.assertEqual(self.found(reported, WATCHDOG, *NO_COLLECTORS), {check: severity})
+                self.assertEqual(self.found(neighbour, WATCHDOG), {})
+
+    def test_not_encrypted_reports_plain_traffic(self):
+        self.assertEqual(self.found(conf(3)), {})
+        found = self.found(conf(3, totem=PLAIN), *NO_COLLECTORS)
+        if found is None:
+            self.skipTest('this corosync always encrypts')
+        self.assertEqual(found, {'not_encrypted': 'info'})
+
+    def test_flags_turn_checks_off(self):
+        slow = conf(3, links=1, totem={'token': 30000})
+        self.assertEqual(self.found(slow, '--fencing.watchdog-timeout=0'), {'single_link': 'info'})
+        self.assertEqual(self.found(slow, WATCHDOG, '--config.ignore-check=single_link'),
+                         {'slower_than_watchdog': 'warning'})
+
+
+class Vendors(LoneCase):
+    """The values are those of pve-cluster's Corosync.pm and pvecm.pm, of pcs's config_facade.py, and of crmsh's
+    corosync.py, qdevice.py and profiles.yml."""
+
+    CRMSH = {'token': 5000, 'join': 60, 'max_messages': 20, 'token_retransmits_before_loss_const': 10}
+
+    def assert_no_warning(self, totem, *flags, two_node=True, expected_votes=False):
+        for name, nodes, arbiter in (('two nodes', 2, None), ('three nodes', 3, None),
+                                     ('two nodes and a device', 2, device(votes=1))):
+            with self.subTest(name):
+                is_pair = nodes == 2 and not arbiter
+                quorum = {'two_node': 1} if two_node and is_pair else {}
+                if expected_votes:
+                    quorum = {'two_node': int(is_pair), 'expected_votes': nodes + bool(arbiter)}
+                found = self.found(conf(nodes, links=1, totem=totem, quorum=quorum, device=arbiter), *flags)
+                if found is None:
+                    self.skipTest('this corosync has no udpu')
+                advice = {'single_link': 'info'}
+                if is_pair and not two_node:
+                    advice['no_fault_tolerance'] = 'info'
+                self.assertIn(found, (advice, advice | {'not_encrypted': 'info'}))
+
+    def test_pvecm(self):
+        totem = DEFAULTS | {'secauth': 'on', 'config_version': 2, 'ip_version': 'ipv4-6', 'link_mode': 'passive'}
+        self.assert_no_warning(totem, WATCHDOG, two_node=False)
+        self.assert_no_warning(totem | {'token_coefficient': 125}, WATCHDOG, two_node=False)
+
+    def test_pcs_cluster_setup(self):
+        self.assert_no_warning({'token': None})
+
+    def test_crm_cluster_init(self):
+        self.assert_no_warning(self.CRMSH)
+
+    def test_crm_cluster_init_up_to_version_4_3(self):
+        self.assert_no_warning(self.CRMSH | {'consensus': 6000, 'crypto_hash': 'sha1'}, expected_votes=True)
+
+    def test_suse_on_azure(self):
+        self.assert_no_warning(self.CRMSH | PLAIN | {'token': 30000, 'consensus': 36000, 'transport': 'udpu'},
+                               expected_votes=True)
+
+
+class Reloads(case.ClusterCase):
+    LINKS = 2
+    POLL_SECONDS = 1
+
+    def start(self):
+        return self.start_connected_exporter(1, f'--corosync.poll-interval={self.POLL_SECONDS}s')
+
+    def assert_finds(self, exporter, expected):
+        """Within one poll, and the time for its reading. The JSON and the page must agree."""
+        wait_until(lambda: findings(exporter.page()) == expected, self.POLL_SECONDS + 0.5, f'it finds {expected}')
+        listed = exporter.status()['configuration']['findings']
+        self.assertEqual({finding['check']: finding['severity'] for finding in listed}, expected)
+        page = exporter.get('/').body
+        self.assertEqual("class='configuration card unsafe'" in page, 'warning' in expected.values())
+        for finding in listed:
+            self.assertIn(f"<code>{finding['check']}</code>", page)
+
+    def test_findings_come_and_go_with_a_reload(self):
+        exporter = self.start()
+        self.assert_finds(exporter, {})
+        self.lab.reload(self.lab.conf(quorum={'last_man_standing': 1, 'wait_for_all': 1}, device=device('lms')))
+        self.assert_finds(exporter, {'will_not_start': 'warning'})
+        self.lab.reload(self.lab.conf())
+        self.assert_finds(exporter, {})
+
+    def test_two_node_with_three_nodes_leaves_both_sides_of_a_split_quorate(self):
+        exporter = self.start()
+        self.lab.reload(self.lab.conf(quorum={'two_node': 1}))
+        self.assert_finds(exporter, {'two_node_with_more_nodes': 'warning'})
+        self.lab.cut(1)
+        wait_until(lambda: [self.lab.status(node).members for node in (1, 2)] == [1, 2], case.RETURN_SECONDS,
+                   'the cluster has split', pause=0.25)
+        self.assertEqual([self.lab.status(node).quorate for node in (1, 2)], [True, True])
+        self.wait_until_read(exporter)
+        self.assert_finds(exporter, {'two_node_with_more_nodes': 'warning'})
+
+    def test_a_rejected_reload_raises_no_false_finding(self):
+        # Corosync removes the keys of the second link before it rejects the token timeout.
+        exporter = self.start()
+        file = self.lab.etc(1) / 'corosync.conf'
+        file.write_text(conf(3, links=1, totem={'token': 1, 'token_coefficient': 0}))
+        self.lab.run(1, 'corosync-cfgtool', '-R')
+        self.assertNotIn('nodelist.node.0.ring1_addr', self.lab.cmap(1))
+        wait_until(lambda: not exporter.status()['configuration']['complete'], case.POLL_SECONDS, 'it has noticed')
+        self.assert_finds(exporter, {})
+        self.lab.reload(self.lab.conf())
+        wait_until(lambda: exporter.status()['configuration']['complete'], case.POLL_SECONDS, 'it checks again')
+
+
+class UntilRestart(case.ClusterCase):
+    NODES = 2
+    CONF = {'quorum': {'auto_tie_breaker': 1}}
+
+    def test_a_removed_option_still_turns_others_off(self):
+        self.lab.reload(self.lab.conf(quorum={'two_node': 1}))
+        self.assertNotIn('2Node', self.lab.status(1).flags)
+        self.assertIn('option_disabled', lone_corosync.findings_once(self.lab, 1))
+        self.lab.reload(self.lab.conf(quorum={}, device=device('lms')))
+        self.assertEqual(self.lab.cmap(1)['runtime.votequorum.qdevice_can_operate'], '0')
+        self.assertIn('option_disabled', lone_corosync.findings_once(self.lab, 1))
+        self.lab.reload(self.lab.conf(quorum={}))
+        self.assertNotIn('option_disabled', lone_corosync.findings_once(self.lab, 1))
+
+
+if __name__ == '__main__':
+    case.main()
