@@ -44,6 +44,7 @@ constexpr auto change_table = std::to_array<ChangeRow>({
     {ChangeKind::slow_sync, "slow_sync", Weight::warning},
     {ChangeKind::reloaded, "reloaded", Weight::info},
     {ChangeKind::reload_failed, "reload_failed", Weight::warning},
+    {ChangeKind::sync_stuck, "sync_stuck", Weight::warning},
     {ChangeKind::exporter_started, "exporter_started", Weight::info},
     {ChangeKind::exporter_stopped, "exporter_stopped", Weight::info},
     {ChangeKind::exporter_killed, "exporter_killed", Weight::warning},

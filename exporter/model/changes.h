@@ -48,6 +48,7 @@ enum class ChangeKind {
   slow_sync,            // `lasted`: from a new ring to its verdict
   reloaded,             // corosync.conf
   reload_failed,
+  sync_stuck,  // `lasted`: for at least this long, corosync has not announced totem's new ring
   // Only in the record:
   exporter_started,
   exporter_stopped,

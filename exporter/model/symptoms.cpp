@@ -69,7 +69,11 @@ void Symptoms::see_ring(const NodeListNotified& event, const Present& before, St
     return;
   }
   has_new_ring_ = true;
-  sync_begun_ = sync_begun_.value_or(now);
+  last_ring_ = now;
+  is_stuck_told_ = false;
+  // Without a quorum provider, no verdict follows.
+  sync_begun_ =
+      before.has_provider ? std::optional{std::min(sync_begun_.value_or(now), now)} : std::nullopt;
   if (!event.left.empty() && before.totem) {
     Departure departure = departure_.value_or(Departure{});
     departure.nodes.insert(event.left.begin(), event.left.end());
@@ -80,11 +84,11 @@ void Symptoms::see_ring(const NodeListNotified& event, const Present& before, St
 }
 
 void Symptoms::see_verdict(const QuorumNotified& event, const Present& before, SteadyTime now) {
-  if (!sync_begun_ || before.membership->ring != event.ring) {
+  if (!sync_begun_ || last_ring_ < sync_begun_ || before.membership->ring != event.ring) {
     return;
   }
   if (const Duration lasted = now - *std::exchange(sync_begun_, std::nullopt);
-      before.has_provider && lasted >= slow_sync_from) {
+      lasted >= slow_sync_from) {
     found_.push_back({.kind = ChangeKind::slow_sync, .lasted = lasted});
   }
 }
@@ -142,6 +146,7 @@ void Symptoms::see_totem(const Totem& totem, const Present& before, SteadyTime n
   if (before.totem) {
     see_token(totem, *before.totem);
     see_pauses(totem, *before.totem);
+    see_unannounced_ring(totem, *before.totem, now);
     const Settings& settings = totem.settings;
     if (growth(before.totem->settings.reloads, settings.reloads) > 0) {
       const bool failed = settings.last_reload_succeeded == false;
@@ -149,6 +154,7 @@ void Symptoms::see_totem(const Totem& totem, const Present& before, SteadyTime n
     }
   }
   see_retransmits(totem, now);
+  last_totem_ = now;
 }
 
 // Each lost token leads to a new ring. So the losses up to the first reading in a ring explain that
@@ -173,6 +179,24 @@ void Symptoms::see_token(const Totem& totem, const Totem& before) {
     found_.push_back({.kind = ChangeKind::departure_observed,
                       .nodes = {departure->nodes.begin(), departure->nodes.end()},
                       .signs = signs});
+  }
+}
+
+// Corosync announces a ring only late in its sync. If the sync gets stuck before, for example
+// because large packets are dropped, only totem's counter shows that there is a new ring.
+void Symptoms::see_unannounced_ring(const Totem& totem, const Totem& before, SteadyTime now) {
+  const auto rings = [](const Totem& of) {
+    const auto found = of.entered.find(TotemPhase::operational);
+    return found != of.entered.end() ? std::optional{found->second} : std::nullopt;
+  };
+  // A reading that arrived just after a ring may have been made before it.
+  const bool is_announced = last_ring_ && *last_ring_ > last_totem_ - slow_sync_from;
+  if (!sync_begun_ && !is_announced && growth(rings(before), rings(totem)) > 0) {
+    sync_begun_ = now;
+  }
+  if (sync_begun_ && last_ring_ < sync_begun_ && now - *sync_begun_ >= slow_sync_from &&
+      !std::exchange(is_stuck_told_, true)) {
+    found_.push_back({.kind = ChangeKind::sync_stuck, .lasted = now - *sync_begun_});
   }
 }
 

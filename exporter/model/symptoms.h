@@ -62,12 +62,16 @@ class Symptoms {
   void see_totem(const Totem& totem, const Present& before, SteadyTime now);
   void see_pauses(const Totem& totem, const Totem& before);
   void see_token(const Totem& totem, const Totem& before);
+  void see_unannounced_ring(const Totem& totem, const Totem& before, SteadyTime now);
   void see_retransmits(const Totem& totem, SteadyTime now);
 
   std::vector<Change> found_;
   std::optional<SteadyTime> sync_begun_;
-  bool has_new_ring_ = false;  // since the last reading of totem
-  Signs signs_;                // since the first reading of totem in the ring before
+  bool is_stuck_told_ = false;           // of that sync
+  std::optional<SteadyTime> last_ring_;  // when corosync announced it
+  SteadyTime last_totem_;                // when it was read
+  bool has_new_ring_ = false;            // since the last reading of totem
+  Signs signs_;                          // since the first reading of totem in the ring before
   std::optional<Departure> departure_;
   std::map<LinkId, Unseen> unseen_;
   std::optional<Window> window_;

@@ -159,6 +159,7 @@ bool is_whole(const Change& change) {
     case clock_put_forward:
     case clock_put_back:
     case slow_sync:
+    case sync_stuck:
       return change.lasted.has_value();
     case token_lost:
     case consensus_timed_out:

@@ -166,6 +166,9 @@ std::string phrase(const Told& told, std::optional<Duration> loss_so_far, bool o
              " (the sender counts retransmits, not the node that misses them)";
     case ChangeKind::slow_sync:
       return "the sync of the new membership took " + lasted(change, often);
+    case ChangeKind::sync_stuck:
+      return "a new ring has formed, but its sync has not ended after " + lasted(change, often) +
+             ", so the membership shown is old";
     case ChangeKind::reloaded:
       return "corosync reloaded its configuration";
     case ChangeKind::reload_failed:

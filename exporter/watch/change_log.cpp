@@ -175,6 +175,9 @@ void log_change(const Logger& log, const Change& change, const ClusterState& now
     case ChangeKind::slow_sync:
       return log.warn("the sync of the new membership was slow",
                       {{"seconds", in_seconds(*change.lasted)}});
+    case ChangeKind::sync_stuck:
+      return log.warn("a new ring has formed, but its sync does not end",
+                      {{"seconds", in_seconds(*change.lasted)}});
     case ChangeKind::reloaded:
       return log.info("corosync reloaded its configuration");
     case ChangeKind::reload_failed:

@@ -78,6 +78,7 @@ class FakeQdeviceTest(case.ClusterCase):
         self.wait_for(exporter, 'corosync_sync_in_progress', 0)
         page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_quorate'), 0)
+        self.assertRegex(exporter.log(), r'the sync of the new membership was slow" seconds=\d\d\.')
         self.assert_changes_are_as_logged(page, 1, position)
 
     def _agreeing_after_a_silent_change(self, exporter):

@@ -96,6 +96,19 @@ class TokenTest(SymptomsCase):
         self.assertIn('the sender counts retransmits', sender.get('/').body)
 
 
+class StuckSyncTest(SymptomsCase):
+    def test_a_sync_that_corosync_never_announces_is_an_event(self):
+        exporter = self.start(1, OFTEN)
+        self.lab.stop(3)
+        self.wait_for(exporter, 'corosync_members', 2)
+        time.sleep(3)  # a reading just after a ring proves nothing
+        # The token and the messages that form a ring are shorter, the first message of the sync is longer.
+        self.lab.run(2, 'iptables', '-A', 'INPUT', '-i', 'link0', '-m', 'length', '--length', '400:', '-j', 'DROP')
+        self.lab.start(3)
+        self.wait_for_event(exporter, 'sync_stuck', 'its sync does not end', case.READ_SECONDS)
+        self.assertEqual(exporter.page().value('corosync_members'), 2)
+
+
 class FlapTest(SymptomsCase):
     NODES = 2
     LINKS = 2

@@ -155,6 +155,13 @@ inline std::vector<RecordEntry> entries_of_version_1() {
   return script.entries();
 }
 
+// One entry of each kind that version-1/ does not have.
+inline std::vector<RecordEntry> entries_of_added_kinds() {
+  Script script;
+  script.tell({.kind = ChangeKind::sync_stuck, .lasted = 5s});
+  return script.entries();
+}
+
 inline std::string text_of(const std::vector<RecordEntry>& entries) {
   std::string text;
   for (const RecordEntry& entry : entries) {

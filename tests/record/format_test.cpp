@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <string>
 #include <variant>
@@ -24,13 +25,12 @@ TEST(FormatTest, ARecordOfVersion1OpensWhole) {
   EXPECT_EQ(found.gaps, 0);
 }
 
-TEST(FormatTest, EachEntryIsReadAsItWasWritten) {
-  EXPECT_EQ(found_in_text(text_of(entries_of_version_1())).entries, entries_of_version_1());
-}
-
-TEST(FormatTest, TheSampleHasEachKindOfChangeThatVersion1Stored) {
-  const auto kinds = kinds_in(entries_of_version_1());
-  // All up to entries_dropped, except the two ends of a run that only a reader finds.
+TEST(FormatTest, EachKindIsReadAsItWasWritten) {
+  std::vector<RecordEntry> entries = entries_of_version_1();
+  std::ranges::copy(entries_of_added_kinds(), std::back_inserter(entries));
+  EXPECT_EQ(found_in_text(text_of(entries)).entries, entries);
+  const auto kinds = kinds_in(entries);
+  // Except the two ends of a run that only a reader finds.
   EXPECT_EQ(std::set(kinds.begin(), kinds.end()).size(),
             static_cast<std::size_t>(ChangeKind::entries_dropped) + 1 - 2);
 }

@@ -2,6 +2,8 @@
 // What page, JSON, metrics and report make of a record. UPDATE_GOLDEN=1 rewrites the golden files.
 #include <gmock/gmock.h>
 
+#include <algorithm>
+#include <iterator>
 #include <memory>
 #include <string>
 #include <vector>
@@ -31,7 +33,9 @@ Storage storage_with(const std::vector<RecordEntry>& entries) {
 }
 
 Storage failing_storage() {
-  Storage storage = storage_with(entries_of_version_1());
+  std::vector<RecordEntry> entries = entries_of_added_kinds();
+  std::ranges::copy(entries_of_version_1(), std::back_inserter(entries));
+  Storage storage = storage_with(entries);
   storage.up = false;
   storage.problem = "cannot write /var/lib/record-00000002.jsonl: Read-only file system";
   storage.unsynced = 12500ms;

@@ -129,6 +129,31 @@ TEST_F(SymptomsTest, LinksThatAreDownAfterALongSyncAreNoSign) {
                                        "Before node3 left, no lost token was seen here"));
 }
 
+TEST_F(SymptomsTest, ASyncThatCorosyncDoesNotAnnounceIsToldOnce) {
+  for (const bool is_first_read :
+       {true, false}) {  // the counter and the callback overtake each other
+    wait(5s);
+    counters.entered[TotemPhase::operational] += is_first_read ? 1 : 0;
+    read_totem();
+    form_ring(ids({1, 2, 3}));
+    read_totem();
+    counters.entered[TotemPhase::operational] += is_first_read ? 0 : 1;
+    read_totem(5s);
+    read_totem(5s);
+  }
+  EXPECT_THAT(sentences(), IsEmpty());
+
+  ++counters.entered[TotemPhase::operational];
+  for (int poll = 0; poll < 3; ++poll) {
+    read_totem(5s);
+  }
+  form_ring(ids({1, 2, 3}));
+  EXPECT_THAT(sentences(),
+              ElementsAre("A new ring has formed, but its sync has not ended after 5 s, so the "
+                          "membership shown is old",
+                          "The sync of the new membership took 10 s"));
+}
+
 TEST_F(SymptomsTest, APauseHasItsLength) {
   counters.pauses.insert(counters.pauses.begin(), {.at = beginning.system, .lasted = 2500ms});
   read_totem(5s);
