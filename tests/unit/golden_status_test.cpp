@@ -198,6 +198,27 @@ Story hostile_page() {
       .wait(1s);
 }
 
+// Node 1 is cut off, and somebody has run `corosync-quorumtool -e 1` on it.
+Story forced() {
+  Story story = Story{}.connect();
+  form(story, ring(1, 12), true, ids({1}));
+  Votes alone = votes(1, ids({1}));
+  alone.expected = alone.highest_expected = alone.required = 1;
+  return read(story, alone, configuration(three_nodes())).wait(1s);
+}
+
+// A fourth node was added, but this node has missed the new corosync.conf.
+Story unknown_member() {
+  Story story = Story{}.connect();
+  form(story, ring(1, 12), true, ids({1, 2, 3, 4}));
+  Votes four = votes(4, ids({1, 2, 3, 4}));
+  four.expected = four.highest_expected = 4;
+  four.required = 3;
+  auto nodes = three_nodes();
+  nodes[id(4)] = {.name = "10.0.0.4"};
+  return read(story, four, configuration(nodes)).wait(1s);
+}
+
 struct GoldenStatus {
   std::string name;
   Story story;
@@ -255,6 +276,7 @@ INSTANTIATE_TEST_SUITE_P(
         GoldenStatus{"tie_breaker", tie_breaker()},
         GoldenStatus{"cut_off_with_wait_for_all", cut_off_with_wait_for_all()},
         GoldenStatus{"misconfigured", misconfigured()}, GoldenStatus{"shrunk", shrunk()},
+        GoldenStatus{"forced", forced()}, GoldenStatus{"unknown_member", unknown_member()},
         GoldenStatus{"clock_stepped", clock_stepped()},
         GoldenStatus{"no_cluster_name", no_cluster_name()},
         GoldenStatus{"mtu_fallen", mtu_fallen()}, GoldenStatus{"stale", stale()},

@@ -217,7 +217,7 @@ TEST(MayStopTest, TheAnswerSaysWhereTheOtherExportersAre) {
                               R"("hosts":{"1":["10.0.0.1","node1"],"2":["10.0.0.2","node2"]}})"));
 }
 
-Seen forced(Seen seen, std::uint32_t by_hand) {
+Seen lowered_to(Seen seen, std::uint32_t by_hand) {
   seen.reading.rules.least_expected = by_hand;
   seen.votes.expected = by_hand + seen.votes.qdevice.value_or(0);
   seen.votes.required = seen.votes.expected / 2 + 1;
@@ -225,7 +225,7 @@ Seen forced(Seen seen, std::uint32_t by_hand) {
 }
 
 TEST(ForcedQuorumTest, ThePageWarnsAndKeepsItsHint) {
-  const std::string page = forced({3, 1}, 1).page();
+  const std::string page = lowered_to({3, 1}, 1).page();
   EXPECT_THAT(page, HasSubstr("Quorum is forced"));
   EXPECT_THAT(page, HasSubstr("This node expects 1 vote, but 3 are configured"));
   EXPECT_THAT(page, HasSubstr("They may have quorum"));
@@ -239,14 +239,14 @@ TEST(ForcedQuorumTest, ItEndsWhenTheNodesAreBack) {
 }
 
 TEST(ForcedQuorumTest, TheVotesOfADeviceDoNotHideIt) {
-  Seen seen = forced(Seen{3, 2}.with_device("ffsplit"), 2);
+  Seen seen = lowered_to(Seen{3, 2}.with_device("ffsplit"), 2);
   EXPECT_EQ(seen.lowered_from(), 4U);
   seen.reading.rules.least_expected = 3;
   EXPECT_EQ(seen.lowered_from(), 0U) << "the same votes, because node 3 has never joined";
 }
 
 TEST(ForcedQuorumTest, AnOptionMayExplainFewerVotes) {
-  const Seen lowered = forced({4, 2}, 2);
+  const Seen lowered = lowered_to({4, 2}, 2);
   EXPECT_EQ(lowered.lowered_from(), 4U);
   Seen seen = lowered;
   seen.running.quorum->expected_votes = 2;

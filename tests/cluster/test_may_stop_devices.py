@@ -1,0 +1,167 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Whether a node may stop if a real qnetd decides, and what corosync-quorumtool reports after the stop."""
+
+import subprocess
+
+import case
+import qdevice
+from maintenance import MaintenanceCase, address_of
+from waiting import wait_until
+
+
+def device(votes=1, **net):
+    return qdevice.CONF | {'votes': votes, 'net': qdevice.CONF['net'] | net}
+
+
+class DeviceCase(MaintenanceCase):
+    NODES = 2
+    QNETD_NODE = None
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.device = qdevice.Qdevice(cls.lab, cls.work)
+        cls.addClassCleanup(cls.device.stop)
+
+    def setUp(self):
+        # With wait_for_all, the cluster is not whole before the device votes.
+        self.device.start_arbiter(self.QNETD_NODE)
+        for node in self.lab.nodes:
+            if not self.lab.runs(node):
+                self.lab.heal(node)
+                self.lab.start(node)
+            wait_until(lambda: self.lab.answers(node), case.NOTICE_SECONDS, f'corosync runs on node {node}')
+            self.device.start(node)
+        super().setUp()
+        wait_until(lambda: self.device.casting() == set(self.lab.nodes), qdevice.VOTE_SECONDS,
+                   'the device votes on each node')
+        self.start_exporters()
+
+    def assert_yes_comes_true(self, node, remaining, stop):
+        for asked in (node, *remaining):
+            answer = self.wait_for_answer(asked, node, True, 'device')
+            self.assertIn('relies on qnetd', answer['reason'])
+        self.assertEqual(self.metric(remaining[0], node), 1)
+        self.wait_for_script(node, ['--local'], 0)
+        losses = self.exporters[remaining[0]].page().value('corosync_quorum_losses_total')
+        stop(node)
+        self.assert_quorate(remaining, True)
+        self.assertEqual(self.exporters[remaining[0]].page().value('corosync_quorum_losses_total'), losses,
+                         'quorum must not be lost even for a moment')
+
+    def lose_power(self, node):
+        """qnetd gets no end of the connection, and must wait for the node's heartbeat."""
+        self.lab.cut(node)
+        self.lab.kill(node)
+
+    def separate(self, node):
+        """From the other nodes, but not from qnetd."""
+        others = [other for other in self.lab.nodes if other != node]
+        for other in others:
+            self.lab.deafen(node, other)
+        self.assert_quorate(others, True)
+
+
+class FfsplitTest(DeviceCase):
+    """The tie breaker and the heuristics are against node 2, and wait_for_all would make any loss last."""
+
+    CONF = {'quorum': {'wait_for_all': 1},
+            'device': device(tie_breaker='lowest') | {'heuristics': {'mode': 'on', 'exec_fail': '/bin/false'}}}
+
+    def test_one_of_two_may_stop(self):
+        self.assert_yes_comes_true(1, [2], self.lab.stop)
+
+    def test_one_of_two_may_lose_power(self):
+        self.assert_yes_comes_true(1, [2], self.lose_power)
+
+    def test_without_qnetd_none_may_stop(self):
+        self.device.kill_arbiter()
+        self.wait_for_answer(2, 1, False, 'votes')
+        self.lab.stop(1)
+        self.assert_quorate([2], False)
+
+
+class FfsplitWithAnAbsentNodeTest(DeviceCase):
+    NODES = 4
+    CONF = {'device': device()}
+
+    def test_less_than_a_half_is_no_rival(self):
+        self.separate(1)
+        self.assert_yes_comes_true(2, [3, 4], self.lab.stop)
+        self.wait_for_answer(4, 3, False, 'votes')
+        self.lab.stop(3)
+        self.assert_quorate([4], False)
+
+
+class QnetdOnANodeTest(DeviceCase):
+    CONF = {'device': device(host=address_of(1))}
+    QNETD_NODE = 1
+
+    def test_that_node_must_not_stop(self):
+        for asked in self.lab.nodes:
+            self.wait_for_answer(asked, 1, False, 'qnetd_stops')
+        self.assertEqual(self.metric(2, 1), 0)
+        self.wait_for_answer(1, 2, True, 'device')
+        self.device.kill_arbiter()
+        self.lab.stop(1)
+        self.assert_quorate([2], False)
+
+
+class QnetdOnAnotherAddressOfANodeTest(DeviceCase):
+    """corosync.conf does not show whose address that is."""
+
+    ADDRESS = '10.77.0.101'
+    CONF = {'device': device(host=ADDRESS)}
+    QNETD_NODE = 1
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        subprocess.run(cls.lab.command(1, 'ip', 'address', 'add', f'{cls.ADDRESS}/24', 'dev', 'link0'), check=True)
+        # As on nodes with a load balancer. Node 2 can then bind to the address, although it does not have it.
+        subprocess.run(cls.lab.command(2, 'sh', '-c', 'echo 1 >/proc/sys/net/ipv4/ip_nonlocal_bind'), check=True)
+
+    def test_only_its_own_exporter_knows_so_the_script_says_no(self):
+        self.wait_for_answer(1, 1, False, 'qnetd_stops')
+        self.wait_for_answer(2, 2, True, 'device')
+        self.assertIn('qnetd would stop', self.wait_for_script(2, ['node1'], 1))
+
+
+class LmsTest(DeviceCase):
+    NODES = 3
+    CONF = {'device': device(votes=2, algorithm='lms')}
+
+    def test_an_absent_node_may_win(self):
+        self.separate(1)
+        self.wait_for_answer(2, 3, None, 'vote_contested')
+        self.lab.stop(3)
+        self.assert_quorate([2], False)
+
+    def test_all_but_one_may_stop_together(self):
+        self.wait_for_script(3, ['node1,node2'], 0)
+        self.assert_yes_comes_true(1, [2, 3], self.lab.stop)
+        self.lab.stop(2)
+        self.assert_quorate([3], True)
+
+
+class LmsWithWaitForAllTest(DeviceCase):
+    CONF = {'quorum': {'wait_for_all': 1}, 'device': device(algorithm='lms')}
+
+    def test_the_vote_proves_nothing(self):
+        def is_connected(node):
+            return 'Connected' in self.lab.run(node, 'corosync-qdevice-tool', '-s')
+        self.assertTrue(is_connected(2))
+        self.device.kill_arbiter()
+        wait_until(lambda: not any(map(is_connected, self.lab.nodes)), qdevice.VOTE_SECONDS, 'qnetd is lost')
+        self.assertEqual(self.device.casting(), {1, 2})
+        self.wait_for_answer(2, 1, None, 'vote_unproven')
+        self.assertIsNone(self.metric(2, 1))
+        self.assertIn('vote proves nothing', self.exporters[2].get('/').body)
+        self.wait_for_script(1, ['--local'], 3)
+        self.lab.stop(1)
+        self.assert_quorate([2], False)
+
+
+if __name__ == '__main__':
+    case.main(*qdevice.TOOLS, 'curl')
