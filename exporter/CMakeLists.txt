@@ -57,9 +57,11 @@ add_library(watch STATIC
   watch/configuration_checksum.cpp
   watch/configuration_reader.cpp
   watch/connection_life.cpp
+  watch/corosync2_keys.cpp
   watch/drain.cpp
   watch/error.cpp
   watch/generation.cpp
+  watch/membership_tracker.cpp
   watch/readings.cpp
   watch/statistics_reader.cpp
   watch/subscription.cpp
@@ -74,7 +76,8 @@ target_include_directories(watch SYSTEM PUBLIC
 add_library(corosync_libraries INTERFACE)
 target_sources(corosync_libraries INTERFACE
   ${CMAKE_CURRENT_SOURCE_DIR}/watch/descriptor_zero.cpp
-  ${CMAKE_CURRENT_SOURCE_DIR}/watch/flow_control.cpp)
+  ${CMAKE_CURRENT_SOURCE_DIR}/watch/flow_control.cpp
+  ${CMAKE_CURRENT_SOURCE_DIR}/watch/libraries.cpp)
 target_link_libraries(corosync_libraries INTERFACE
   PkgConfig::QUORUM PkgConfig::VOTEQUORUM PkgConfig::CMAP PkgConfig::CFG PkgConfig::COROSYNC_COMMON
   PkgConfig::QB ${CMAKE_DL_LIBS})

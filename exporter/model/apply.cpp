@@ -162,6 +162,7 @@ class Transition {
     state_.present->rules = std::move(event.rules);
     state_.present->device = std::move(event.device);
     state_.present->running = std::move(event.running);
+    state_.present->redundant_rings = std::move(event.redundant_rings);
     auto nodes = state_.nodes.map();
     for (auto& [id, node] : nodes) {
       node.configured = false;
@@ -202,7 +203,9 @@ class Transition {
 
   void operator()(TotemRead&& event) {
     if (heard()) {
-      count_pauses(event.totem.pauses);
+      if (event.totem.records_pauses) {
+        count_pauses(event.totem.pauses);
+      }
       state_.present->totem = std::move(event.totem);
     }
   }

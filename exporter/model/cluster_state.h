@@ -50,6 +50,7 @@ struct Present {
   QuorumRules rules{};
   std::optional<DeviceConfiguration> device{};
   Shared<RunningConfiguration> running{};
+  RedundantRings redundant_rings{};
   SharedMap<NodeId, Reachability> reachability{};
   SharedMap<LinkId, LinkStatistics> link_statistics{};
   Shared<Totem> totem{};

@@ -66,6 +66,7 @@ struct ConfigurationRead {  // cmap's icmap
   // All configured nodes, and the other nodes that the request named.
   std::map<NodeId, NodeConfiguration> nodes{};
   Shared<RunningConfiguration> running{};
+  RedundantRings redundant_rings{};
 };
 struct LocalNodeRead {  // corosync_cfg_local_get
   NodeId id{};

@@ -183,6 +183,14 @@ struct LinkStatistics {  // cmap's stats.knet.nodeN.linkL
 };
 using LinkId = std::pair<NodeId, LinkNumber>;
 
+// Corosync 2 has no links to single nodes, but up to two rings through all of them (rrp_mode).
+struct RedundantRing {
+  std::uint32_t number = 0;
+  bool faulty = false;
+  bool operator==(const RedundantRing&) const = default;
+};
+using RedundantRings = std::vector<RedundantRing>;  // by number
+
 // ---- Totem ----
 
 // The totem protocol (cmap's stats.srp) and the corosync daemon.
@@ -224,9 +232,11 @@ struct Totem {
   std::optional<std::uint64_t> backlog_messages{};
   std::optional<bool> network_fault{};
   std::vector<SchedulingPause> pauses{};  // newest first; corosync keeps ten
+  bool records_pauses = true;             // false if this corosync may be too old for that
   std::optional<std::uint64_t> ipc_connections{};
   std::optional<std::uint64_t> ipc_closed{};
   Settings settings{};
+  std::chrono::milliseconds lag{};  // how old the counters may be when they are read
   bool operator==(const Totem&) const = default;
 };
 

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "base/utf8.h"
+#include "watch/libraries.h"
 
 namespace corosync_exporter::watch {
 
@@ -32,8 +33,8 @@ std::optional<Reachability> CfgReader::reachability(NodeId id) {
   corosync_cfg_node_status_v1 status{};
   constexpr std::string_view call = "corosync_cfg_node_status_get";
   const cs_error_t code = calls_.attempt(call, descriptor(), [&] {
-    return corosync_cfg_node_status_get(connection_.handle(), static_cast<std::uint32_t>(id),
-                                        CFG_NODE_STATUS_V1, &status);
+    return newer_functions().node_status_get(connection_.handle(), static_cast<std::uint32_t>(id),
+                                             CFG_NODE_STATUS_V1, &status);
   });
   if (code == CS_ERR_FAILED_OPERATION) {  // knet does not know the node (totemknet.c)
     return std::nullopt;

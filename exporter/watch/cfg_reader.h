@@ -21,10 +21,10 @@ class CfgReader {
 
   [[nodiscard]] model::NodeId local_node();
 
-  // REQUIRES: corosync is 3.1 or newer, the transport is knet, and the node is configured; for
-  // another node, corosync writes a complaint into its log. Empty if knet does not know the node:
-  // it has no address, or was removed a moment ago. The links' `transport` stays empty, because
-  // only cmap has it.
+  // REQUIRES: has_node_status (generation.h), the transport is knet, and the node is configured;
+  // for another node, corosync writes a complaint into its log. Empty if knet does not know the
+  // node: it has no address, or was removed a moment ago. The links' `transport` stays empty,
+  // because only cmap has it.
   [[nodiscard]] std::optional<model::Reachability> reachability(model::NodeId id);
   // Whether this error of reachability() is the answer of 3.1.0, which does not have the request.
   [[nodiscard]] static bool lacks_node_status(const CorosyncError& error) {

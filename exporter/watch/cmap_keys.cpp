@@ -39,6 +39,17 @@ std::optional<NodelistKey> parse_nodelist_key(std::string_view key) {
   return NodelistKey{.position = *position, .field = key};
 }
 
+std::optional<model::NodeId> parse_join_count_key(std::string_view key) {
+  constexpr std::string_view field = ".join_count";
+  if (!key.ends_with(field)) {
+    return std::nullopt;
+  }
+  key.remove_suffix(field.size());
+  key.remove_prefix(key.rfind('.') + 1);
+  const auto id = take_number(key);
+  return id && key.empty() ? std::optional{model::NodeId{*id}} : std::nullopt;
+}
+
 std::optional<std::string_view> first_address(std::string_view member_ip) {
   if (!skip(member_ip, "r(0) ip(")) {
     return std::nullopt;

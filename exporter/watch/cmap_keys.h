@@ -19,6 +19,9 @@ struct NodelistKey {
 };
 [[nodiscard]] std::optional<NodelistKey> parse_nodelist_key(std::string_view key);
 
+// The node in a key that ends with ".ID.join_count".
+[[nodiscard]] std::optional<model::NodeId> parse_join_count_key(std::string_view key);
+
 // The address of link 0 in runtime.members.ID.ip: "r(0) ip(10.0.0.1) r(1) ip(10.1.0.1) " ->
 // "10.0.0.1".
 [[nodiscard]] std::optional<std::string_view> first_address(std::string_view member_ip);

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/utf8.h"
+#include "watch/libraries.h"
 
 namespace corosync_exporter::watch {
 namespace {
@@ -39,7 +40,7 @@ CmapReader::CmapReader(Calls& calls, cmap_map_t map)
           [=](auto* handle) {
             // cmap_initialize_map sends a request, even for the map that a connection starts with.
             return map == CMAP_MAP_ICMAP ? cmap_initialize(handle)
-                                         : cmap_initialize_map(handle, map);
+                                         : newer_functions().initialize_map(handle, map);
           },
           "cmap_fd_get", cmap_fd_get)} {}
 
@@ -162,18 +163,24 @@ std::vector<std::string> CmapReader::keys(const std::string& prefix) {
   return keys;
 }
 
-void CmapReader::track(const std::string& prefix) {
+void CmapReader::track(const std::string& prefix) { track(prefix, changed, changed_.get()); }
+
+void CmapReader::track(const std::string& prefix, cmap_notify_fn_t notify, void* context) {
   cmap_track_handle_t handle = 0;  // ends with the connection
   calls_.make("cmap_track_add", descriptor(), [&] {
     return cmap_track_add(
         connection_.handle(), prefix.c_str(),
-        CMAP_TRACK_ADD | CMAP_TRACK_DELETE | CMAP_TRACK_MODIFY | CMAP_TRACK_PREFIX, changed,
-        changed_.get(), &handle);
+        CMAP_TRACK_ADD | CMAP_TRACK_DELETE | CMAP_TRACK_MODIFY | CMAP_TRACK_PREFIX, notify, context,
+        &handle);
   });
 }
 
-bool CmapReader::has_changed() {
+void CmapReader::dispatch() {
   check(cmap_dispatch(connection_.handle(), CS_DISPATCH_ALL), "cmap_dispatch");
+}
+
+bool CmapReader::has_changed() {
+  dispatch();
   return std::exchange(*changed_, false);
 }
 

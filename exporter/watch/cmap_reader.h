@@ -29,7 +29,7 @@ namespace corosync_exporter::watch {
 
 class CmapReader {
  public:
-  // REQUIRES: for another map than CMAP_MAP_ICMAP, corosync is version 3 (generation.h).
+  // REQUIRES: for another map than CMAP_MAP_ICMAP, has_statistics_map (generation.h).
   CmapReader(Calls& calls, cmap_map_t map);
 
   // Always valid UTF-8: invalid bytes are replaced.
@@ -53,6 +53,9 @@ class CmapReader {
   void track(const std::string& prefix);
   // Whether corosync has reported a change since the last call. Does not wait.
   [[nodiscard]] bool has_changed();
+  // The same with a callback, which dispatch() calls for each change. dispatch() does not wait.
+  void track(const std::string& prefix, cmap_notify_fn_t notify, void* context);
+  void dispatch();
 
   [[nodiscard]] int descriptor() const noexcept { return connection_.descriptor(); }
 

@@ -11,6 +11,7 @@
 #include "base/parse_number.h"
 #include "watch/cmap_keys.h"
 #include "watch/configuration_checksum.h"
+#include "watch/corosync2_keys.h"
 #include "watch/this_machine.h"
 
 namespace corosync_exporter::watch {
@@ -63,11 +64,20 @@ std::vector<std::string> read_addresses(CmapReader& cmap, const std::string& nod
   return addresses;
 }
 
-std::map<NodeId, NodeConfiguration> read_nodelist(CmapReader& cmap) {
+std::map<NodeId, NodeConfiguration> read_nodelist(CmapReader& cmap, Generation generation) {
   std::map<NodeId, NodeConfiguration> nodes;
   for (const std::string& prefix : node_prefixes(cmap)) {
+    std::optional<NodeId> found;
     if (const auto number = cmap.number(prefix + "nodeid")) {
-      const NodeId id{static_cast<std::uint32_t>(*number)};
+      found = NodeId{static_cast<std::uint32_t>(*number)};
+    } else if (generation == Generation::v2) {
+      found = corosync2::read_generated_id(cmap, prefix);
+      if (!found) {
+        return {};  // with a part of the list, the other nodes would never count as missing
+      }
+    }
+    if (found) {
+      const NodeId id = *found;
       auto name = cmap.text(prefix + "name").value_or("");
       if (name.empty()) {  // Prometheus would drop the label
         name = cmap.text(prefix + "ring0_addr").value_or(to_string(id));
@@ -109,8 +119,8 @@ bool read_has_version(CmapReader& cmap) {
 }
 
 // A node that is not in the nodelist: it was removed, or the cluster has no nodelist.
-NodeConfiguration read_unlisted_node(CmapReader& cmap, NodeId id) {
-  const auto addresses = cmap.text("runtime.members." + to_string(id) + ".ip");
+NodeConfiguration read_unlisted_node(CmapReader& cmap, Generation generation, NodeId id) {
+  const auto addresses = cmap.text(members_prefix(generation) + to_string(id) + ".ip");
   const auto address = addresses ? first_address(*addresses) : std::nullopt;
   if (!address) {
     return {.name = to_string(id)};
@@ -128,7 +138,10 @@ std::vector<std::string> read_link_transports(CmapReader& cmap) {
 }
 
 // Applies the same rules as corosync (totem_get_crypto in totemconfig.c).
-std::optional<Crypto> read_crypto(CmapReader& cmap) {
+std::optional<Crypto> read_crypto(CmapReader& cmap, Generation generation) {
+  if (generation == Generation::v2) {
+    return corosync2::read_crypto(cmap);
+  }
   const auto secauth = cmap.text("totem.secauth");
   const auto cipher = cmap.text("totem.crypto_cipher");
   const auto hash = cmap.text("totem.crypto_hash");
@@ -148,8 +161,13 @@ std::optional<Crypto> read_crypto(CmapReader& cmap) {
   return crypto;
 }
 
-std::uint64_t read_checksum(CmapReader& cmap) {
-  std::map<std::string, std::string> values;
+// corosync.conf(5)
+std::string default_transport(Generation generation) {
+  return generation == Generation::v2 ? "udp" : "knet";
+}
+
+std::uint64_t read_checksum(CmapReader& cmap, Generation generation) {
+  std::map<std::string, std::string> values{{"totem.transport", default_transport(generation)}};
   const auto read = [&](const std::string& key) {
     if (const auto value = cmap.text_of_any(key)) {
       values[key] = *value;
@@ -193,13 +211,13 @@ std::optional<std::uint64_t> read_reloads(CmapReader& cmap) {
   return cmap.number("runtime.services.cfg.3.rx");
 }
 
-Settings read_settings(CmapReader& cmap) {
+Settings read_settings(CmapReader& cmap, Generation generation) {
   using std::chrono::milliseconds;
   return {.token_timeout = cmap.duration<milliseconds>("runtime.config.totem.token"),
           .consensus_timeout = cmap.duration<milliseconds>("runtime.config.totem.consensus"),
           .version = cmap.number("totem.config_version"),
-          .crypto = read_crypto(cmap),
-          .checksum = read_checksum(cmap),
+          .crypto = read_crypto(cmap, generation),
+          .checksum = read_checksum(cmap, generation),
           .last_reload_succeeded = read_last_reload(cmap),
           .reloads = read_reloads(cmap)};
 }
@@ -207,8 +225,9 @@ Settings read_settings(CmapReader& cmap) {
 // votequorum reads the setting only when corosync starts, but a reload changes the key. If a tie
 // breaker is in force, its kind has a key of its own (atb_type in votequorum.c). A list of nodes
 // has none, nor has a tie breaker that is off until the number of votes is even. So both are
-// unknown if there was a reload before: only that creates config.reload_status (cfg.c).
-TieBreaker read_tie_breaker(CmapReader& cmap) {
+// unknown if there was a reload before: only that creates config.reload_status, from 3.1 on
+// (cfg.c).
+TieBreaker read_tie_breaker(CmapReader& cmap, Generation generation) {
   constexpr std::uint64_t lowest = 1;
   constexpr std::uint64_t highest = 2;
   const auto kind = cmap.number("runtime.votequorum.atb_type");
@@ -218,7 +237,8 @@ TieBreaker read_tie_breaker(CmapReader& cmap) {
   if (kind == highest) {
     return {.kind = TieBreaker::Kind::highest};
   }
-  if (cmap.text_of_any("config.reload_status")) {
+  if (generation == Generation::v3_1 ? cmap.text_of_any("config.reload_status").has_value()
+                                     : corosync2::was_reloaded(cmap)) {
     return {.kind = TieBreaker::Kind::unknown};
   }
   return parse_tie_breaker(cmap.text("quorum.auto_tie_breaker_node").value_or("lowest"));
@@ -270,7 +290,7 @@ std::optional<std::uint32_t> read_link_count(CmapReader& cmap) {
   return links > 0 ? std::optional{links} : std::nullopt;
 }
 
-Shared<RunningConfiguration> read_running_configuration(CmapReader& cmap) {
+Shared<RunningConfiguration> read_running_configuration(CmapReader& cmap, Generation generation) {
   using std::chrono::milliseconds;
   RunningConfiguration running{
       .token_timeout = cmap.duration<milliseconds>("runtime.config.totem.token"),
@@ -281,7 +301,7 @@ Shared<RunningConfiguration> read_running_configuration(CmapReader& cmap) {
     running.quorum = read_quorum_options(cmap);
     running.links = read_link_count(cmap);
     running.configured_token = cmap.duration<milliseconds>("totem.token");
-    running.crypto = read_crypto(cmap);
+    running.crypto = read_crypto(cmap, generation);
   }
   return running;
 }
@@ -297,8 +317,9 @@ ConfigurationReader::ConfigurationReader(Calls& calls)
 
 // The configuration may change between two calls, and each key takes a call. Then the part is read
 // again, so that no node gets the name of another one.
-template <class Part>
-const Part& ConfigurationReader::current(std::optional<Part>& part, Part (*read)(CmapReader&)) {
+template <class Part, class... More>
+const Part& ConfigurationReader::current(std::optional<Part>& part,
+                                         Part (*read)(CmapReader&, More...), More... more) {
   const auto forget_changed = [&] {
     if (cmap_.has_changed()) {
       nodelist_.reset();
@@ -310,26 +331,25 @@ const Part& ConfigurationReader::current(std::optional<Part>& part, Part (*read)
     }
   };
   for (forget_changed(); !part; forget_changed()) {
-    part = read(cmap_);
+    part = read(cmap_, more...);
   }
   return *part;
 }
 
 ConfigurationRead ConfigurationReader::cluster(const std::vector<NodeId>& nodes) {
-  const auto running = current(running_, read_running_configuration);
+  const auto running = current(running_, read_running_configuration, generation_);
   const bool has_version = current(has_version_, read_has_version);
   auto device = current(device_, read_device);
   if (device) {  // each time, because a floating address moves
     is_device_here_ = is_this_machine(device->host).value_or(is_device_here_);
     device->is_this_machine = is_device_here_;
   }
-  const auto& nodelist = current(nodelist_, read_nodelist);
+  const auto& nodelist = current(nodelist_, read_nodelist, generation_);
   if (!info_) {
-    // corosync.conf(5): knet is the default since 3.0.
     info_ = {.cluster_name = cmap_.text("totem.cluster_name").value_or(""),
-             .transport = cmap_.text("totem.transport").value_or("knet"),
+             .transport = cmap_.text("totem.transport").value_or(default_transport(generation_)),
              .provider = cmap_.text("quorum.provider").value_or("")};
-    tie_breaker_ = read_tie_breaker(cmap_);
+    tie_breaker_ = read_tie_breaker(cmap_, generation_);
   }
   ConfigurationRead reading{
       .info = *info_,
@@ -341,7 +361,7 @@ ConfigurationRead ConfigurationReader::cluster(const std::vector<NodeId>& nodes)
   reading.running = running;
   for (const NodeId id : nodes) {
     if (!reading.nodes.contains(id)) {
-      reading.nodes[id] = read_unlisted_node(cmap_, id);
+      reading.nodes[id] = read_unlisted_node(cmap_, generation_, id);
     }
     if (has_version) {
       reading.nodes[id].version =
@@ -355,12 +375,20 @@ const std::vector<std::string>& ConfigurationReader::link_transports() {
   return current(link_transports_, read_link_transports);
 }
 
+RedundantRings ConfigurationReader::redundant_rings() {
+  return generation_ == Generation::v2 ? corosync2::read_redundant_rings(cmap_) : RedundantRings{};
+}
+
 const Settings& ConfigurationReader::settings() {
-  // If corosync cannot parse corosync.conf a second time, no tracked key changes.
-  if (settings_ && settings_->last_reload_succeeded == false) {
-    settings_->reloads = read_reloads(cmap_);
+  // If corosync cannot parse corosync.conf, no tracked key changes: before 3.1 never, and from then
+  // on not the second time. Any other reload changes one, so `current` reads all settings again.
+  if (settings_ && (generation_ < Generation::v3_1 || settings_->last_reload_succeeded == false)) {
+    if (const auto reloads = read_reloads(cmap_); reloads != settings_->reloads) {
+      settings_->reloads = reloads;
+      settings_->last_reload_succeeded = false;
+    }
   }
-  return current(settings_, read_settings);
+  return current(settings_, read_settings, generation_);
 }
 
 }  // namespace corosync_exporter::watch

@@ -28,7 +28,10 @@ class ConfigurationReader {
   // The transport of each possible knet link, by link number: "udp" or "sctp".
   [[nodiscard]] const std::vector<std::string>& link_transports();
 
-  // `crypto` is empty if corosync.conf does not configure it.
+  // Empty from corosync 3 on.
+  [[nodiscard]] model::RedundantRings redundant_rings();
+
+  // `crypto` is empty if the keys do not show it.
   [[nodiscard]] const model::Settings& settings();
 
   [[nodiscard]] Generation generation() const noexcept { return generation_; }
@@ -37,8 +40,8 @@ class ConfigurationReader {
  private:
   // Returns `part`. Reads it again only if corosync has reported a change, because each key costs a
   // call.
-  template <class Part>
-  const Part& current(std::optional<Part>& part, Part (*read)(CmapReader&));
+  template <class Part, class... More>
+  const Part& current(std::optional<Part>& part, Part (*read)(CmapReader&, More...), More... more);
 
   CmapReader cmap_;
   bool is_device_here_ = false;  // the last answer of is_this_machine

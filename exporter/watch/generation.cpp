@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "watch/generation.h"
 
+#include "watch/libraries.h"
+
 namespace corosync_exporter::watch {
 
 Generation find_generation(CmapReader& icmap) {
@@ -18,7 +20,23 @@ Generation find_generation(CmapReader& icmap) {
 }
 
 CorosyncError too_old(std::string_view call) {
-  return {call, CS_ERR_VERSION, "the exporter needs corosync 3.1 or newer"};
+  return {call, CS_ERR_VERSION, "the exporter needs corosync 2.4 or newer"};
+}
+
+bool has_statistics_map(Generation generation) {
+  return generation >= Generation::v3_0 && newer_functions().initialize_map != nullptr;
+}
+
+bool has_quorum_model_v1(Generation generation) {
+  return generation >= Generation::v3_1 && newer_functions().model_initialize != nullptr;
+}
+
+bool has_node_status(Generation generation) {
+  return generation >= Generation::v3_1 && newer_functions().node_status_get != nullptr;
+}
+
+std::string members_prefix(Generation generation) {
+  return generation == Generation::v2 ? "runtime.totem.pg.mrp.srp.members." : "runtime.members.";
 }
 
 }  // namespace corosync_exporter::watch

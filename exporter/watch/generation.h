@@ -6,17 +6,12 @@
 // No request returns the version, and the client libraries may be of another one. So this reads
 // keys that corosync creates before it accepts connections, and that no client can change.
 //
-// | request                        | since |
-// | cmap_initialize_map            | 3.0.0 |
-// | quorum_model_initialize, V1    | 3.1.0 |
-// | corosync_cfg_node_status_get   | 3.1.1 |
-//
-// Every version from 2.4 on knows all other requests that the exporter sends. No key tells 3.1.0
-// from 3.1.1; CfgReader copes with its refusal.
+// Every version from 2.4 on knows all requests of the exporter, except the three below.
 //
 // Threads: the collector's; it waits for corosync.
 #pragma once
 
+#include <string>
 #include <string_view>
 
 #include "watch/cmap_reader.h"
@@ -32,5 +27,17 @@ enum class Generation { v2, v3_0, v3_1 };  // v3_1 includes all later versions
 
 // The error for a corosync that the exporter cannot watch. `call` has shown it.
 [[nodiscard]] CorosyncError too_old(std::string_view call);
+
+// Whether both corosync and the client libraries (libraries.h) have
+// ... cmap_initialize_map, from 3.0 on,
+[[nodiscard]] bool has_statistics_map(Generation generation);
+// ... quorum_model_initialize, from 3.1 on,
+[[nodiscard]] bool has_quorum_model_v1(Generation generation);
+// ... corosync_cfg_node_status_get, from 3.1.1 on. No key tells 3.1.0 from 3.1.1, so 3.1.0 gets
+// this request, and refuses it (CfgReader::lacks_node_status).
+[[nodiscard]] bool has_node_status(Generation generation);
+
+// What comes before the node id in icmap's keys of each node that was ever a member.
+[[nodiscard]] std::string members_prefix(Generation generation);
 
 }  // namespace corosync_exporter::watch

@@ -51,7 +51,7 @@ void Readings::read(const Request& request, SteadyTime now, const Report& report
       try_source(Source::cfg, now, report, [&] { read_cfg(now, request.urgent, report); })) {
     succeed(Source::cfg, now, report);
   }
-  if (cmap && all_of_cmap && generation_ != Generation::v2 && (groups_.totem || has_links_)) {
+  if (cmap && all_of_cmap && (groups_.totem || has_links_)) {
     cmap = try_source(Source::cmap, now, report, [&] { read_statistics(now, until, report); });
   }
   if (cmap) {
@@ -96,9 +96,8 @@ void Readings::disconnect() {
   attempts_.clear();
   strangers_.clear();
   settings_.reset();
-  encrypts_.reset();
+  unconfigured_crypto_.reset();
   // The next corosync may be of another version.
-  generation_.reset();
   refuses_node_status_ = false;
   has_links_ = false;
 }
@@ -182,10 +181,14 @@ Attempts& Readings::attempts(Source source) {
 void Readings::read_cmap(const Request& request, const Report& report) {
   ConfigurationReader& configuration = connected(configuration_);
   generation_ = configuration.generation();
-  has_links_ = has_links_ && generation_ == Generation::v3_1;
-  const ConfigurationRead reading = configuration.cluster(request.nodes);
-  has_links_ = groups_.links && reading.info.transport == "knet" &&
-               generation_ == Generation::v3_1 && !refuses_node_status_;
+  const bool may_have_links =
+      groups_.links && has_node_status(generation_) && !refuses_node_status_;
+  has_links_ = has_links_ && may_have_links;  // even if the next call fails
+  ConfigurationRead reading = configuration.cluster(request.nodes);
+  has_links_ = may_have_links && reading.info.transport == "knet";
+  if (groups_.links) {
+    reading.redundant_rings = configuration.redundant_rings();
+  }
   if (has_links_) {
     link_transports_ = configuration.link_transports();
   }
@@ -237,26 +240,34 @@ std::vector<LinkId> Readings::read_reachability(NodeId self, SteadyTime now, boo
 }
 
 void Readings::read_statistics(SteadyTime now, SteadyTime until, const Report& report) {
-  StatisticsReader& statistics = connected(statistics_);
   if (groups_.totem) {
-    Totem totem = statistics.totem();
+    Totem totem = StatisticsReader::can_read(generation_)
+                      ? connected(statistics_, generation_).totem()
+                      : Totem{.records_pauses = false};
     // A reading on a connection of its own would read all settings again, while corosync is busy.
     if (!settings_ || !afresh_.contains(Source::cmap)) {
       settings_ = connected(configuration_).settings();
     }
     totem.settings = *settings_;
-    // On a new connection, the first reading cannot tell.
-    if (const auto encrypts = statistics.encrypts(now)) {
-      encrypts_ = encrypts;
-    }
-    if (!totem.settings.crypto && encrypts_) {
-      totem.settings.crypto = default_crypto(*encrypts_);
-    }
+    totem.settings.crypto = crypto_in_force(totem.settings.crypto, now);
     report(TotemRead{.totem = std::move(totem)});
   }
-  if (has_links_) {
-    report(LinkStatisticsRead{.links = statistics.links(links_, least_of(links_.size()), until)});
+  if (has_links_ && has_statistics_map(generation_)) {
+    report(LinkStatisticsRead{
+        .links =
+            connected(statistics_, generation_).links(links_, least_of(links_.size()), until)});
   }
+}
+
+std::optional<Crypto> Readings::crypto_in_force(const std::optional<Crypto>& configured,
+                                                SteadyTime now) {
+  if (generation_ == Generation::v2) {  // it cannot change, but a reload may hide it
+    unconfigured_crypto_ = unconfigured_crypto_ ? unconfigured_crypto_ : configured;
+  } else if (const auto encrypts = statistics_ ? statistics_->encrypts(now) : std::nullopt) {
+    unconfigured_crypto_ =
+        default_crypto(*encrypts);  // the first reading of a connection cannot tell
+  }
+  return configured ? configured : unconfigured_crypto_;
 }
 
 void Readings::give_up(Source source, Drain::EndedBy ended_by) {
@@ -274,10 +285,10 @@ void Readings::give_up(Source source, Drain::EndedBy ended_by) {
   }
 }
 
-template <class Reader>
-Reader& Readings::connected(std::unique_ptr<Reader>& reader) {
+template <class Reader, class... More>
+Reader& Readings::connected(std::unique_ptr<Reader>& reader, More... more) {
   if (!reader) {
-    reader = std::make_unique<Reader>(calls_);
+    reader = std::make_unique<Reader>(calls_, more...);
   }
   return *reader;
 }

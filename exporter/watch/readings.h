@@ -94,9 +94,11 @@ class Readings {
                                                              bool urgent, const Report& report);
   // If there are many links, reads those for which there is time until `until`.
   void read_statistics(SteadyTime now, SteadyTime until, const Report& report);
+  [[nodiscard]] std::optional<model::Crypto> crypto_in_force(
+      const std::optional<model::Crypto>& configured, SteadyTime now);
   void give_up(model::Source source, Drain::EndedBy ended_by = Drain::EndedBy::corosync);
-  template <class Reader>
-  Reader& connected(std::unique_ptr<Reader>& reader);
+  template <class Reader, class... More>
+  Reader& connected(std::unique_ptr<Reader>& reader, More... more);
   template <class Reader>
   void drain(std::unique_ptr<Reader>& reader, Drain::EndedBy ended_by);
 
@@ -116,16 +118,16 @@ class Readings {
   std::unique_ptr<CfgReader> cfg_;
 
   // Of the corosync that `configuration_` was last connected to
-  std::optional<Generation> generation_;
+  Generation generation_ = Generation::v2;
   bool refuses_node_status_ = false;  // it is 3.1.0
 
   // Results of one reading that the next one needs
   bool has_links_ = false;  // only knet has statistics of links
   std::vector<std::string> link_transports_;
   std::optional<model::Settings> settings_;
-  std::optional<bool> encrypts_;
-  std::vector<model::NodeId> configured_;  // nodes in the nodelist
-  std::vector<model::LinkId> links_;       // to the other nodes
+  std::optional<model::Crypto> unconfigured_crypto_;  // in force if the configuration does not say
+  std::vector<model::NodeId> configured_;             // nodes in the nodelist
+  std::vector<model::LinkId> links_;                  // to the other nodes
   // Nodes that knet does not know, for example because their address is invalid. Corosync warns in
   // its log each time it is asked about one.
   std::map<model::NodeId, Attempts> strangers_;

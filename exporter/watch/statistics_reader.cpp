@@ -128,7 +128,9 @@ std::map<Traffic, TrafficCounters> StatisticsReader::traffic(LinkId id) {
 }
 
 Totem StatisticsReader::totem() {
-  const std::string prefix = "stats.srp.";
+  const bool is_v2 = generation_ == Generation::v2;
+  const std::string prefix = is_v2 ? "runtime.totem.pg.mrp.srp." : "stats.srp.";
+  const std::string ipc_prefix = is_v2 ? "runtime.connections." : "stats.ipcs.global.";
   Totem totem{.retransmits = cmap_.number(prefix + "mcast_retx"),
               .consensus_timeouts = cmap_.number(prefix + "consensus_timeouts"),
               .dropped_messages = cmap_.number(prefix + "rx_msg_dropped"),
@@ -136,8 +138,15 @@ Totem StatisticsReader::totem() {
               .token_hold = cmap_.duration<milliseconds>(prefix + "avg_token_workload"),
               .backlog_messages = cmap_.number(prefix + "avg_backlog_calc"),
               .pauses = pauses(),
-              .ipc_connections = cmap_.number("stats.ipcs.global.active"),
-              .ipc_closed = cmap_.number("stats.ipcs.global.closed")};
+              .ipc_connections = cmap_.number(ipc_prefix + "active"),
+              .ipc_closed = cmap_.number(ipc_prefix + "closed")};
+  totem.records_pauses = records_pauses();
+  totem.lag = is_v2 ? 2s : 0s;        // corosync 2 writes its counters every 1.5 s
+  if (is_v2 && !totem.retransmits) {  // in its first 1.5 s, it has only these keys, all set to 0
+    totem.token_interval.reset();
+    totem.token_hold.reset();
+    totem.backlog_messages.reset();
+  }
   if (const auto fault = cmap_.number(prefix + "firewall_enabled_or_nic_failure")) {
     totem.network_fault = *fault != 0;
   }
@@ -172,13 +181,24 @@ std::optional<bool> StatisticsReader::encrypts(SteadyTime now) {
   return now - counted_since_ < without_token ? std::nullopt : std::optional{false};
 }
 
-// Number 0 is the newest. Each pause costs calls, so reading stops at the first one that is already
-// known.
+// Corosync records pauses from 2.4.6 and 3.0.4 on, and has no key for them before the first one.
+// But 2.4.6 is also the first 2.4 with the setting below.
+bool StatisticsReader::records_pauses() {
+  return generation_ == Generation::v3_1 || !pauses_.empty() ||
+         (generation_ == Generation::v2 &&
+          cmap_.number("runtime.config.totem.cancel_token_hold_on_retransmit"));
+}
+
+// Number 0 is the newest; corosync 2 keeps no other. Each pause costs calls, so reading stops at
+// the first one that is already known.
 const std::vector<SchedulingPause>& StatisticsReader::pauses() {
-  constexpr std::size_t most = 10;  // MAX_SCHEDMISS_EVENTS in corosync's stats.c
+  constexpr std::size_t most_of_v3 = 10;  // MAX_SCHEDMISS_EVENTS in corosync's stats.c
+  const bool is_v2 = generation_ == Generation::v2;
+  const std::size_t most = is_v2 ? 1 : most_of_v3;
   std::vector<SchedulingPause> fresh;
   for (std::size_t number = 0; number < most; ++number) {
-    const std::string prefix = "stats.schedmiss." + std::to_string(number);
+    const std::string prefix =
+        is_v2 ? "runtime.schedmiss" : "stats.schedmiss." + std::to_string(number);
     const auto since_1970 = cmap_.duration<milliseconds>(prefix + ".timestamp");
     const SystemTime at{since_1970.value_or(0ms)};
     if (!pauses_.empty() && pauses_.front().at == at) {

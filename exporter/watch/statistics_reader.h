@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads the statistics of links and of totem from cmap's statistics map.
+// Reads the statistics of links and of totem from cmap's statistics map. Corosync 2 has those of
+// totem in icmap, and none of links.
 //
 // Reads only keys whose names are known, and never lists all keys. Some names contain pointers and
 // change with every connection, and reading certain keys may crash corosync (cmap_reader.h).
@@ -18,15 +19,23 @@
 #include "model/cluster_state.h"
 #include "watch/call.h"
 #include "watch/cmap_reader.h"
+#include "watch/generation.h"
 
 namespace corosync_exporter::watch {
 
 class StatisticsReader {
  public:
   // `usual`: if the first two calls for a link take longer, the others are left out.
-  explicit StatisticsReader(Calls& calls,
-                            std::chrono::milliseconds usual = std::chrono::milliseconds{10})
-      : cmap_{calls, CMAP_MAP_STATS}, usual_{usual} {}
+  // REQUIRES: can_read(generation).
+  StatisticsReader(Calls& calls, Generation generation,
+                   std::chrono::milliseconds usual = std::chrono::milliseconds{10})
+      : cmap_{calls, generation == Generation::v2 ? CMAP_MAP_ICMAP : CMAP_MAP_STATS},
+        generation_{generation},
+        usual_{usual} {}
+
+  [[nodiscard]] static bool can_read(Generation generation) {
+    return generation == Generation::v2 || has_statistics_map(generation);
+  }
 
   // The statistics of those links in `ids` that corosync knows. REQUIRES: `ids` is sorted. A link
   // takes 29 calls, and its counters lose nothing if they are read less often. So the links are
@@ -40,7 +49,7 @@ class StatisticsReader {
   [[nodiscard]] model::Totem totem();
 
   // Whether knet encrypts its traffic, judged by its count of encrypted packets up to `now`. Empty
-  // until readings show it: a change of the count, or none for two seconds.
+  // until readings show it: a change of the count, or none for two seconds. REQUIRES: corosync 3.
   [[nodiscard]] std::optional<bool> encrypts(SteadyTime now);
 
   [[nodiscard]] int descriptor() const noexcept { return cmap_.descriptor(); }
@@ -50,8 +59,10 @@ class StatisticsReader {
   // Empty if a counter is missing: corosync is removing the link.
   [[nodiscard]] std::map<model::Traffic, model::TrafficCounters> traffic(model::LinkId id);
   [[nodiscard]] const std::vector<model::SchedulingPause>& pauses();
+  [[nodiscard]] bool records_pauses();
 
   CmapReader cmap_;
+  const Generation generation_;
   const std::chrono::milliseconds usual_;
   std::map<model::LinkId, model::LinkStatistics> links_;  // from the last reading
   model::LinkId last_read_{};                             // node 0 means none

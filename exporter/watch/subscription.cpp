@@ -8,7 +8,9 @@
 
 #include "base/clock.h"
 #include "base/utf8.h"
+#include "watch/cmap_keys.h"
 #include "watch/generation.h"
+#include "watch/libraries.h"
 
 namespace corosync_exporter::watch {
 
@@ -69,21 +71,31 @@ void dispatch_batch(std::string_view call, const Connection& connection, Dispatc
 
 }  // namespace
 
-template <class MakeEvent>
-void Subscription::Inbox::add(MakeEvent&& make_event) noexcept {
+template <class Action>
+void Subscription::Inbox::run(Action&& action) noexcept {
   try {
-    events.push_back({current_moment(), make_event()});
-  } catch (...) {  // no memory. The caller is C, so dispatch() throws it again.
+    action();
+  } catch (...) {  // no memory, above all. The caller is C, so dispatch() throws it again.
     failure = std::current_exception();
   }
 }
 
+template <class MakeEvent>
+void Subscription::Inbox::add(MakeEvent&& make_event) noexcept {
+  run([&] { events.push_back({current_moment(), make_event()}); });
+}
+
 void Subscription::open(Calls& calls) {
-  if (find_generation(cmap_.emplace(calls, CMAP_MAP_ICMAP)) != Generation::v3_1) {
-    throw too_old("cmap_get");
+  CmapReader& icmap = cmap_.emplace(calls, CMAP_MAP_ICMAP);
+  if (const Generation generation = find_generation(icmap); has_quorum_model_v1(generation)) {
+    cmap_.reset();
+    subscribe_to_quorum(calls);
+  } else {
+    inbox_->membership.emplace();
+    // Corosync does not change these keys while it notifies, so it is safe to track them.
+    icmap.track(members_prefix(generation), cmap_member, inbox_.get());
+    subscribe_to_quorum_v0(calls);
   }
-  cmap_.reset();
-  subscribe_to_quorum(calls);
   if (has_provider()) {
     subscribe_to_votequorum(calls);
   }
@@ -96,11 +108,26 @@ void Subscription::subscribe_to_quorum(Calls& calls) {
   quorum_ = connect<quorum_finalize>(
       calls, "quorum_model_initialize",
       [&](auto* handle) {
-        return quorum_model_initialize(handle, QUORUM_MODEL_V1,
-                                       reinterpret_cast<quorum_model_data_t*>(&callbacks),
-                                       &quorum_type_, inbox_.get());
+        return newer_functions().model_initialize(
+            handle, QUORUM_MODEL_V1, reinterpret_cast<quorum_model_data_t*>(&callbacks),
+            &quorum_type_, inbox_.get());
       },
       "quorum_fd_get", quorum_fd_get);
+  calls.make("quorum_trackstart", quorum_.descriptor(),
+             [&] { return quorum_trackstart(quorum_.handle(), CS_TRACK_CHANGES); });
+}
+
+void Subscription::subscribe_to_quorum_v0(Calls& calls) {
+  quorum_callbacks_t callbacks{.quorum_notify_fn = quorum_quorum_v0};
+  quorum_ = connect<quorum_finalize>(
+      calls, "quorum_initialize",
+      [&](auto* handle) { return quorum_initialize(handle, &callbacks, &quorum_type_); },
+      "quorum_fd_get", quorum_fd_get);
+  if (!has_provider()) {
+    throw CorosyncError{"quorum_initialize", CS_ERR_VERSION,
+                        "before 3.1, corosync reports its members only with a quorum provider"};
+  }
+  check(quorum_context_set(quorum_.handle(), inbox_.get()), "quorum_context_set");
   calls.make("quorum_trackstart", quorum_.descriptor(),
              [&] { return quorum_trackstart(quorum_.handle(), CS_TRACK_CHANGES); });
 }
@@ -145,9 +172,22 @@ void Subscription::dispatch() {
   if (votequorum_) {
     dispatch_batch("votequorum_dispatch", votequorum_, votequorum_dispatch);
   }
+  if (cmap_) {  // for all that corosync sent before the node lists that were just read
+    dispatch_batch("quorum_dispatch", quorum_, quorum_dispatch);
+    cmap_->dispatch();
+  }
   if (inbox_->failure) {
     std::rethrow_exception(std::exchange(inbox_->failure, nullptr));
   }
+}
+
+Subscription::Events Subscription::take_events() {
+  if (inbox_->membership) {
+    for (Event& event : inbox_->membership->take_events()) {
+      inbox_->events.emplace_back(current_moment(), std::move(event));
+    }
+  }
+  return std::exchange(inbox_->events, {});
 }
 
 void Subscription::stop(Calls& calls) {
@@ -189,16 +229,45 @@ void Subscription::quorum_quorum(quorum_handle_t handle, std::uint32_t quorate, 
       [&] { return QuorumNotified{.quorate = quorate != 0, .ring = ring_id(ring)}; });
 }
 
+void Subscription::quorum_quorum_v0(quorum_handle_t handle, std::uint32_t quorate,
+                                    std::uint64_t sequence, std::uint32_t /*member_count*/,
+                                    std::uint32_t* /*members*/) noexcept {
+  Inbox& inbox = inbox_of(handle);
+  inbox.run([&] { inbox.membership.value().add_verdict(quorate != 0, sequence); });
+}
+
+void Subscription::cmap_member(cmap_handle_t /*handle*/, cmap_track_handle_t /*track*/,
+                               std::int32_t event, const char* key, cmap_notify_value /*new_value*/,
+                               cmap_notify_value /*old_value*/, void* context) noexcept {
+  Inbox& inbox = *static_cast<Inbox*>(context);
+  if (const auto node = parse_join_count_key(key); node && event != CMAP_TRACK_DELETE) {
+    inbox.run([&] { inbox.membership.value().add_join(*node); });
+  }
+}
+
 void Subscription::votequorum_nodelist(votequorum_handle_t /*handle*/, std::uint64_t context,
-                                       votequorum_ring_id_t /*ring*/, std::uint32_t /*count*/,
-                                       std::uint32_t* /*nodes*/) noexcept {
-  inbox_of_context(context).add([] { return VotequorumNodeListNotified{}; });
+                                       votequorum_ring_id_t ring, std::uint32_t count,
+                                       std::uint32_t* nodes) noexcept {
+  Inbox& inbox = inbox_of_context(context);
+  inbox.add([&] {
+    if (inbox.membership) {
+      inbox.membership->add_node_list({.leader = NodeId{ring.nodeid}, .sequence = ring.seq},
+                                      node_ids(nodes, count));
+    }
+    return VotequorumNodeListNotified{};
+  });
 }
 
 void Subscription::votequorum_quorum(votequorum_handle_t /*handle*/, std::uint64_t context,
                                      std::uint32_t /*quorate*/, std::uint32_t count,
                                      votequorum_node_t* nodes) noexcept {
-  inbox_of_context(context).add([&] {
+  Inbox& inbox = inbox_of_context(context);
+  inbox.add([&] {
+    // 2.3 has the same keys and requests as 2.4. But it sends no node list, and this message has
+    // another layout, so `count` is garbage.
+    if (inbox.membership && !inbox.membership->has_node_list()) {
+      throw too_old("votequorum_dispatch");
+    }
     VotequorumQuorumNotified event;
     for (const votequorum_node_t& node : std::span{nodes, count}) {
       if (node.nodeid != VOTEQUORUM_QDEVICE_NODEID) {  // a registered qdevice is in the list too

@@ -3,6 +3,9 @@
 // votequorum(3), each on a connection of its own. Callbacks become events, in the order in which
 // each service sent them. There is no order between the two services.
 //
+// Before corosync 3.1, or with its older libraries, quorum has no node list callback. The same
+// events then come from MembershipTracker, which needs a third connection, to cmap.
+//
 // Threads: one at a time. The collector opens and ends a subscription, as both wait for corosync.
 // In between the loop owns it, and dispatch() never waits. Errors: CorosyncError; open()
 // and stop() also CancelledError. A connection never recovers: end the subscription after an error.
@@ -22,6 +25,7 @@
 #include "watch/call.h"
 #include "watch/cmap_reader.h"
 #include "watch/handle.h"
+#include "watch/membership_tracker.h"
 
 namespace corosync_exporter::watch {
 
@@ -46,7 +50,7 @@ class Subscription {
   // Handles the notifications that have arrived, at most a batch of them; if there are more, the
   // descriptors stay readable. Events from before an error are kept.
   void dispatch();
-  [[nodiscard]] Events take_events() { return std::exchange(inbox_->events, {}); }
+  [[nodiscard]] Events take_events();
 
   // Unsubscribes, with quorum_trackstop(3) and votequorum_trackstop(3).
   void stop(Calls& calls);
@@ -56,6 +60,9 @@ class Subscription {
   struct Inbox {
     Events events;
     std::exception_ptr failure;
+    std::optional<MembershipTracker> membership;  // only without quorum's model V1
+    template <class Action>
+    void run(Action&& action) noexcept;
     template <class MakeEvent>
     void add(MakeEvent&& make_event) noexcept;
   };
@@ -70,6 +77,12 @@ class Subscription {
                               std::uint32_t left_count, const std::uint32_t* left) noexcept;
   static void quorum_quorum(quorum_handle_t handle, std::uint32_t quorate, quorum_ring_id ring,
                             std::uint32_t member_count, const std::uint32_t* members) noexcept;
+  static void quorum_quorum_v0(quorum_handle_t handle, std::uint32_t quorate,
+                               std::uint64_t sequence, std::uint32_t member_count,
+                               std::uint32_t* members) noexcept;
+  static void cmap_member(cmap_handle_t handle, cmap_track_handle_t track, std::int32_t event,
+                          const char* key, cmap_notify_value new_value, cmap_notify_value old_value,
+                          void* context) noexcept;
   static void votequorum_nodelist(votequorum_handle_t handle, std::uint64_t context,
                                   votequorum_ring_id_t ring, std::uint32_t count,
                                   std::uint32_t* nodes) noexcept;
@@ -82,13 +95,14 @@ class Subscription {
                                      std::uint32_t node, std::uint32_t size, void* info) noexcept;
 
   void subscribe_to_quorum(Calls& calls);
+  void subscribe_to_quorum_v0(Calls& calls);
   void subscribe_to_votequorum(Calls& calls);
 
   std::unique_ptr<Inbox> inbox_ = std::make_unique<Inbox>();  // outlives the handles below
   std::uint32_t quorum_type_ = QUORUM_FREE;
   Connection<quorum_finalize> quorum_;
   Connection<votequorum_finalize> votequorum_;
-  std::optional<CmapReader> cmap_;  // while open() finds out the generation
+  std::optional<CmapReader> cmap_;  // to find the generation; it stays for MembershipTracker
 };
 
 }  // namespace corosync_exporter::watch

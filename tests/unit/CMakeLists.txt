@@ -116,11 +116,13 @@ add_unit_tests(watch_tests MEASURES_TIME
     collector_test.cpp
     configuration_reader_test.cpp
     connection_life_test.cpp
+    corosync2_test.cpp
     drain_test.cpp
     error_test.cpp
     fake_corosync_test.cpp
     generation_test.cpp
     handle_test.cpp
+    membership_tracker_test.cpp
     no_memory.cpp
     readings_test.cpp
     statistics_reader_test.cpp

@@ -24,6 +24,8 @@
 #include <system_error>
 #include <utility>
 
+#include "watch/libraries.h"
+
 namespace fake_corosync {
 namespace {
 
@@ -190,6 +192,9 @@ struct Connection {
   // While callbacks wait, there is one byte in the socket. So the client is woken exactly as long
   // as there are callbacks.
   void queue(std::function<void()> callback) {
+    if (!callback) {
+      return;  // this client does not get it
+    }
     if (callbacks.empty() && ::send(server, "!", 1, MSG_NOSIGNAL) != 1) {
       return;  // the connection is closed, so the callback is lost
     }
@@ -215,6 +220,7 @@ struct Connection {
 
   const void* quorum_context = nullptr;
   quorum_model_v1_data_t quorum_callbacks{};
+  quorum_notification_fn_t quorum_v0_callback = nullptr;  // if it is set, the model is V0
   std::uint64_t votequorum_context = 0;
   votequorum_callbacks_t votequorum_callbacks{};
 #ifdef VOTEQUORUM_QDEVICE_EXTRA_NODEINFO_MAXSIZE  // corosync after 3.1.10
@@ -607,7 +613,11 @@ using Waits = Corosync::Waits;
 
 auto quorum_nodelist(std::vector<std::uint32_t> joined, std::vector<std::uint32_t> left) {
   return [joined = std::move(joined), left = std::move(left), ring = corosync().cluster_.ring,
-          members = corosync().cluster_.members](std::uint64_t handle, const Connection& to) {
+          members = corosync().cluster_.members](std::uint64_t handle,
+                                                 const Connection& to) -> std::function<void()> {
+    if (to.quorum_v0_callback != nullptr) {
+      return nullptr;
+    }
     return [=, notify = to.quorum_callbacks.nodelist_notify_fn] {
       notify(handle, ring, static_cast<std::uint32_t>(members.size()), members.data(),
              static_cast<std::uint32_t>(joined.size()), joined.data(),
@@ -622,7 +632,13 @@ auto quorum_quorum() {
   const bool decided = cluster.has_provider;
   return [quorate = !decided || cluster.quorate, ring = decided ? cluster.ring : quorum_ring_id{},
           members = decided ? cluster.members : std::vector<std::uint32_t>{}](
-             std::uint64_t handle, const Connection& to) {
+             std::uint64_t handle, const Connection& to) -> std::function<void()> {
+    if (to.quorum_v0_callback != nullptr) {
+      return [=, members = members, notify = to.quorum_v0_callback]() mutable {
+        notify(handle, quorate ? 1 : 0, ring.seq, static_cast<std::uint32_t>(members.size()),
+               members.data());
+      };
+    }
     return [=, notify = to.quorum_callbacks.quorum_notify_fn] {
       notify(handle, quorate ? 1 : 0, ring, static_cast<std::uint32_t>(members.size()),
              members.data());
@@ -651,6 +667,15 @@ auto votequorum_quorum() {
       notify(handle, context, quorate ? 1 : 0, static_cast<std::uint32_t>(voters.size()),
              voters.data());
     };
+  };
+}
+
+// What a newer library makes of 2.3's message: it takes the ring's leader for the number of nodes.
+std::function<void()> misread_votequorum_quorum(std::uint64_t handle, const Connection& to) {
+  return [handle, context = to.votequorum_context,
+          notify = to.votequorum_callbacks.votequorum_quorum_notify_fn] {
+    votequorum_node_t node{};
+    notify(handle, context, 1, 0x0a00'0001, &node);
   };
 }
 
@@ -975,6 +1000,15 @@ using fake_corosync::corosync;
 using fake_corosync::Service;
 using fake_corosync::Waits;
 
+corosync_exporter::watch::NewerFunctions corosync_exporter::watch::newer_functions() {
+  using fake_corosync::Version;
+  const Version libraries =
+      corosync().with_lock([](const auto& it) { return it.cluster_.libraries; });
+  return {.initialize_map = libraries >= Version::v3_0 ? cmap_initialize_map : nullptr,
+          .model_initialize = libraries >= Version::v3_1_0 ? quorum_model_initialize : nullptr,
+          .node_status_get = libraries > Version::v3_1_0 ? corosync_cfg_node_status_get : nullptr};
+}
+
 extern "C" {
 
 // libquorum
@@ -995,6 +1029,23 @@ cs_error_t quorum_model_initialize(quorum_handle_t* handle, quorum_model_t model
         }
         *quorum_type = corosync().cluster_.has_provider ? QUORUM_SET : QUORUM_FREE;
       });
+}
+
+cs_error_t quorum_initialize(quorum_handle_t* handle, quorum_callbacks_t* callbacks,
+                             uint32_t* quorum_type) {
+  return corosync().connect(
+      Service::quorum, "quorum_initialize", handle, [&](Connection& connection) {
+        connection.quorum_v0_callback = callbacks->quorum_notify_fn;
+        *quorum_type = corosync().cluster_.has_provider ? QUORUM_SET : QUORUM_FREE;
+      });
+}
+
+cs_error_t quorum_context_set(quorum_handle_t handle, const void* context) {
+  return corosync().call(Service::quorum, "quorum_context_set", handle, Waits::no,
+                         [&](Connection& connection) {
+                           connection.quorum_context = context;
+                           return CS_OK;
+                         });
 }
 
 cs_error_t quorum_finalize(quorum_handle_t handle) {
@@ -1088,7 +1139,9 @@ cs_error_t votequorum_trackstart(votequorum_handle_t handle, uint64_t context, u
           corosync().complain("votequorum_trackstart: without a callback");
         }
         connection.votequorum_context = context;
-        if ((flags & (CS_TRACK_CURRENT | CS_TRACK_CHANGES)) != 0) {
+        if (corosync().cluster_.version < fake_corosync::Version::v2_4) {
+          connection.queue(fake_corosync::misread_votequorum_quorum(handle, connection));
+        } else if ((flags & (CS_TRACK_CURRENT | CS_TRACK_CHANGES)) != 0) {
           connection.queue(fake_corosync::votequorum_nodelist()(handle, connection));
           connection.queue(fake_corosync::votequorum_quorum()(handle, connection));
         }

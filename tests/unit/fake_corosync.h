@@ -21,6 +21,8 @@
 //   (exec/icmap.c).
 // - If quorum_model_initialize fails, it may leave a handle that must be finalized.
 //
+// It can also play older versions of corosync and of the libraries: see Cluster.
+//
 // It records the calls, and each violation of the libraries' rules: see misuse().
 //
 // Threads: all functions work on any thread. Callbacks run in *_dispatch, as in the libraries.
@@ -57,6 +59,7 @@ enum class Version { v2_2, v2_3, v2_4, v3_0, v3_1_0, v3_1_7 };
 struct Cluster {
   // Decides which requests corosync knows, and the keys that show it, which `cmap` need not have.
   Version version = Version::v3_1_7;
+  Version libraries = Version::v3_1_7;  // decides which functions the program finds
   bool has_provider = true;
   std::uint32_t local_node = 0;
   quorum_ring_id ring{};
@@ -94,7 +97,8 @@ void send_votequorum_expected_votes();
 void send_votequorum_device_info(std::uint32_t node, const std::string& info);
 #endif
 
-// A new ring: changes the cluster, and sends all four callbacks in corosync's order.
+// A new ring: changes the cluster, and sends all four callbacks in corosync's order. A subscriber
+// with quorum's model V0 gets no node list from quorum.
 void form(quorum_ring_id ring, const std::vector<std::uint32_t>& members, bool quorate);
 
 // ---- Start and stop ----------------------------------------------------------------------------

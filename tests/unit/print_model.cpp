@@ -67,7 +67,7 @@ struct PrintEvent {
     return "ConfigurationRead{" + text(event.info) + " wait_for_all_status " +
            text(event.wait_for_all_status) + " device " + text(event.device) + " rules " +
            text(event.rules) + " nodes " + text(event.nodes) + " running " + text(event.running) +
-           "}";
+           " redundant_rings " + text(event.redundant_rings) + "}";
   }
   std::string operator()(const LocalNodeRead& event) const {
     return "LocalNodeRead{" + text(event.id) + "}";
@@ -199,6 +199,10 @@ void PrintTo(const SchedulingPause& pause, std::ostream* out) {
   *out << "{at " << text(pause.at) << " lasted " << text(pause.lasted) << "}";
 }
 
+void PrintTo(const RedundantRing& ring, std::ostream* out) {
+  *out << ring.number << (ring.faulty ? " faulty" : " works");
+}
+
 void PrintTo(const Totem& totem, std::ostream* out) {
   *out << "{transmitted " << text(totem.transmitted) << " received " << text(totem.received)
        << " entered " << text(totem.entered) << " token_losses " << text(totem.token_losses)
@@ -207,8 +211,9 @@ void PrintTo(const Totem& totem, std::ostream* out) {
        << " token_interval " << text(totem.token_interval) << " token_hold "
        << text(totem.token_hold) << " backlog_messages " << text(totem.backlog_messages)
        << " network_fault " << text(totem.network_fault) << " pauses " << text(totem.pauses)
-       << " ipc_connections " << text(totem.ipc_connections) << " ipc_closed "
-       << text(totem.ipc_closed) << " settings " << text(totem.settings) << "}";
+       << " records_pauses " << totem.records_pauses << " ipc_connections "
+       << text(totem.ipc_connections) << " ipc_closed " << text(totem.ipc_closed) << " settings "
+       << text(totem.settings) << "}";
 }
 
 void PrintTo(const Crypto& crypto, std::ostream* out) {
@@ -241,7 +246,8 @@ void PrintTo(const Present& present, std::ostream* out) {
        << " wait_for_all_status " << present.wait_for_all_status << " device "
        << text(present.device) << " rules " << text(present.rules) << " reachability "
        << text(present.reachability) << " link_statistics " << text(present.link_statistics)
-       << " totem " << text(present.totem) << " running " << text(present.running) << "}";
+       << " totem " << text(present.totem) << " running " << text(present.running)
+       << " redundant_rings " << text(present.redundant_rings) << "}";
 }
 
 void PrintTo(const QuorumHistory& history, std::ostream* out) {

@@ -30,6 +30,7 @@ void PrintTo(const LinkStatistics& link, std::ostream* out);
 void PrintTo(const SchedulingPause& pause, std::ostream* out);
 void PrintTo(const Crypto& crypto, std::ostream* out);
 void PrintTo(const Settings& settings, std::ostream* out);
+void PrintTo(const RedundantRing& ring, std::ostream* out);
 void PrintTo(const Totem& totem, std::ostream* out);
 void PrintTo(const Event& event, std::ostream* out);
 void PrintTo(const Membership& membership, std::ostream* out);

@@ -36,7 +36,8 @@ class StatisticsReaderTest : public WatchTest {
   }
 
   Calls calls_{Timing{}};
-  StatisticsReader reader_{calls_, 1h};  // a busy machine must not look like a busy network card
+  StatisticsReader reader_{calls_, Generation::v3_1,
+                           1h};  // a busy machine must not look like a busy network card
 };
 
 // ---- Links --------------------------------------------------------------------------------------
@@ -74,7 +75,7 @@ TEST_F(StatisticsReaderTest, ReadsAllFieldsOfALink) {
 TEST_F(StatisticsReaderTest, ALinkThatIsReadSlowlyCostsOnlyTwoCalls) {
   const std::string link = "stats.knet.node2.link1.";
   set({{link + "down_count", std::uint32_t{1}}, {link + "up_count", std::uint32_t{2}}});
-  StatisticsReader reader{calls_};
+  StatisticsReader reader{calls_, Generation::v3_1};
   const std::vector<LinkId> ids{{id(2), 1}};
   Links expected = reader.links(ids, 1, SteadyTime::min());
   expected.at(ids.front()).downs = 3;

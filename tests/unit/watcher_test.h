@@ -100,7 +100,7 @@ class WatcherTest : public WatchTest {
       // Only the collector's thread may make calls that wait for corosync.
       for (const std::string& call : fake_corosync::called_by(std::this_thread::get_id())) {
         EXPECT_TRUE(call == "quorum_dispatch" || call == "votequorum_dispatch" ||
-                    call == "quorum_context_get")
+                    call == "cmap_dispatch" || call == "quorum_context_get")
             << call << " was called on the loop's thread";
       }
       watcher_.reset();
