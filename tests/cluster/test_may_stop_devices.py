@@ -25,7 +25,12 @@ class DeviceCase(MaintenanceCase):
         cls.addClassCleanup(cls.device.stop)
 
     def setUp(self):
-        # With wait_for_all, the cluster is not whole before the device votes.
+        self.start_daemons()  # with wait_for_all, the cluster is not whole before the device votes
+        super().setUp()
+        self.wait_for_votes()
+        self.start_exporters()
+
+    def start_daemons(self):
         self.device.start_arbiter(self.QNETD_NODE)
         for node in self.lab.nodes:
             if not self.lab.runs(node):
@@ -33,10 +38,10 @@ class DeviceCase(MaintenanceCase):
                 self.lab.start(node)
             wait_until(lambda: self.lab.answers(node), case.NOTICE_SECONDS, f'corosync runs on node {node}')
             self.device.start(node)
-        super().setUp()
+
+    def wait_for_votes(self):
         wait_until(lambda: self.device.casting() == set(self.lab.nodes), qdevice.VOTE_SECONDS,
                    'the device votes on each node')
-        self.start_exporters()
 
     def assert_yes_comes_true(self, node, remaining, stop):
         for asked in (node, *remaining):
@@ -69,8 +74,11 @@ class FfsplitTest(DeviceCase):
     CONF = {'quorum': {'wait_for_all': 1},
             'device': device(tie_breaker='lowest') | {'heuristics': {'mode': 'on', 'exec_fail': '/bin/false'}}}
 
-    def test_one_of_two_may_stop(self):
+    def test_one_of_two_may_stop_and_return(self):
         self.assert_yes_comes_true(1, [2], self.lab.stop)
+        self.start_daemons()
+        self.wait_for_votes()
+        self.assertEqual(self.exporters[2].page().value('corosync_quorum_losses_total'), 0)
 
     def test_one_of_two_may_lose_power(self):
         self.assert_yes_comes_true(1, [2], self.lose_power)
