@@ -3,7 +3,7 @@
 #   docker build --build-arg VERSION=$(deploy/version) --build-arg REVISION=$(git rev-parse --short HEAD) \
 #     --tag corosync-exporter .
 #   docker run --network host --ipc host --cap-drop all --read-only \
-#     --security-opt no-new-privileges corosync-exporter
+#     --security-opt no-new-privileges --volume corosync-exporter:/var/lib/corosync-exporter corosync-exporter
 #
 # docs/container.md says how corosync admits its user.
 ARG BASE=docker.io/library/debian:bookworm-slim
@@ -36,6 +36,11 @@ LABEL org.opencontainers.image.title="corosync-exporter" \
       org.opencontainers.image.description="Prometheus exporter for Corosync's quorum" \
       org.opencontainers.image.licenses="Apache-2.0" \
       org.opencontainers.image.revision="$REVISION"
+
+# The record. A new volume gets the mode of this directory, which lets any uid of --user write.
+ENV STATE_DIRECTORY=/var/lib/corosync-exporter
+RUN install -d -m 1777 "$STATE_DIRECTORY"
+VOLUME /var/lib/corosync-exporter
 
 # A uid without a name. Corosync identifies users by uid, so no user of the host may have it.
 USER 10056:10056

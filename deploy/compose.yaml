@@ -39,6 +39,8 @@ services:
     ipc: host # corosync answers through the host's /dev/shm
     command:
       - --web.listen-address=${COROSYNC_EXPORTER_LISTEN:-127.0.0.1:10056}
+    volumes:
+      - exporter:/var/lib/corosync-exporter # the record, which survives a reset of the node
 
   prometheus:
     <<: *confined
@@ -82,6 +84,7 @@ services:
       - grafana:/var/lib/grafana
 
 volumes:
+  exporter:
   prometheus:
   alertmanager:
   grafana:

@@ -26,12 +26,16 @@ TOOLS = ('buildah', 'mmdebstrap')
 SLIM = [f'--dpkgopt=path-exclude=/usr/share/{directory}/*'
         for directory in ('doc', 'info', 'locale', 'man')]
 
-# ROOT USER GROUP COMMAND...
+# ROOT USER GROUP VOLUME MOUNT-POINT COMMAND...
 CONTAINER = '''
-root=$1 user=$2 group=$3
-shift 3
+root=$1 user=$2 group=$3 volume=$4 target=$5
+shift 5
 mount --bind "$root" "$root"
 mount -o remount,bind,ro "$root"
+if [[ ! -e $volume ]]; then
+  cp --archive "$root$target" "$volume" # as Docker creates a volume
+fi
+mount --bind "$volume" "$root$target"
 mount -t proc proc "$root/proc"
 mount -t tmpfs tmpfs "$root/dev"
 mkdir "$root/dev/shm"
@@ -78,14 +82,15 @@ def config():
     return json.loads(_buildah('inspect', '--type', 'image', IMAGE))['Docker']['config']
 
 
-def command(arguments=()):
+def command(volume, arguments=(), user=None):
     """The command line that runs a container as its only child. The container uses the network and
-    /dev/shm of the process that runs this command."""
+    /dev/shm of the process that runs this command, and the directory `volume` as its volume."""
     said = config()
-    user, group = said['User'].split(':')
+    user, group = (user or said['User']).split(':')
+    target, = said['Volumes']
     return ['unshare', '--mount', '--propagation', 'private', '--pid', '--fork',
-            'bash', '-euc', CONTAINER, 'container', _mounted(IMAGE), user, group,
-            *said['Entrypoint'], *arguments]
+            'bash', '-euc', CONTAINER, 'container', _mounted(IMAGE), user, group, volume, target,
+            'env', *said['Env'], *said['Entrypoint'], *arguments]
 
 
 def _mounted(name):

@@ -80,13 +80,24 @@ class ImageTest(case.ClusterCase):
                 self.assertEqual(self.exec(*command), 1)
                 self.end_container()
 
+    def test_any_user_can_write_the_record_into_the_volume(self):
+        for user in (None, '20056:20056'):
+            with self.subTest(user):
+                self.start_container(user=user)
+                wait_until(lambda: any(file.stat().st_size for file in self.volume.glob('*.jsonl')), 10,
+                           'the volume has a record')
+                self.assertEqual(self.page().value('corosync_exporter_storage_up'), 1)
+                self.end_container()
+
     # --- the container ---
 
-    def start_container(self, *flags):
+    def start_container(self, *flags, user=None):
+        self.volume = self.work / f'volume-{user}'
         log = open(self.work / 'log', 'wb')
         self.addCleanup(log.close)
         self._process = subprocess.Popen(
-            self.lab.command(1, *image.command(flags)), stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+            self.lab.command(1, *image.command(self.volume, flags, user)),
+            stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         self.addCleanup(self.end_container)
         self.pid = None
         self.pid = wait_until(self.first_process, 10, 'the container runs')
