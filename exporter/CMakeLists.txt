@@ -106,8 +106,7 @@ target_link_libraries(checks PUBLIC model PRIVATE fmt::fmt-header-only)
 add_library(exposition STATIC
   exposition/families.cpp
   exposition/process.cpp
-  exposition/renderer.cpp
-  exposition/text.cpp)
+  exposition/renderer.cpp)
 target_link_libraries(exposition PUBLIC checks model prometheus-cpp::core)
 
 # The pages' shells, compiled in: no file has to be found when the program runs.

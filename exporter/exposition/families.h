@@ -22,7 +22,7 @@
 namespace corosync_exporter::exposition {
 
 // Receives one family at a time, because all families of a large cluster take some megabytes.
-using FamilySink = std::function<void(const prometheus::MetricFamily&)>;
+using FamilySink = std::function<void(prometheus::MetricFamily)>;
 
 // What corosync reports now. Unknown values are absent. The cluster's name and the local node's id
 // stay while corosync is down.

@@ -36,10 +36,10 @@ class Family {
     return *this;
   }
 
-  // Gives nothing if the family has no series.
+  // Gives nothing if the family has no series. Nothing may be added afterwards.
   void give_to(const FamilySink& sink) {
     if (!family_.metric.empty()) {
-      sink(family_);
+      sink(std::move(family_));
     }
   }
 

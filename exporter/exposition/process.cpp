@@ -18,9 +18,10 @@
 #include <optional>
 #include <sstream>
 #include <string>
+#include <utility>
 
 #include "exposition/family.h"
-#include "exposition/text.h"
+#include "exposition/text_writer.h"
 
 namespace corosync_exporter::exposition {
 namespace {
@@ -155,7 +156,11 @@ std::string ProcessText::at(std::chrono::steady_clock::time_point now) {
   constexpr std::chrono::milliseconds lifetime{100};
   const Lock lock{mutex_};
   if (!read_at_ || now - *read_at_ > lifetime) {
-    text_ = text_of(process_families());
+    TextWriter writer;
+    for (MetricFamily& family : process_families()) {
+      writer.add(std::move(family));
+    }
+    text_ = writer.text();
     read_at_ = now;
   }
   return text_;

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "exposition/text.h"
+#include "exposition/text_writer.h"
 
 namespace corosync_exporter::exposition {
 
@@ -12,25 +12,21 @@ using namespace model;
 
 namespace {
 
-FamilySink to(std::string& text) {
-  return [&text](const prometheus::MetricFamily& family) { append_text(text, family); };
-}
-
 std::string text_of(const Build& build) {
-  std::string text;
-  build_families(build, to(text));
-  return text;
+  TextWriter writer;
+  build_families(build, writer.sink());
+  return writer.text();
 }
 
 }  // namespace
 
 std::string glance(const ClusterState& state, SteadyTime now, const Build& build,
                    const checks::Policy& policy) {
-  std::string text;
+  TextWriter writer;
   const View view{state, now};
-  present_families(view, to(text));
-  finding_families(view, policy, to(text));
-  return text + text_of(build);
+  present_families(view, writer.sink());
+  finding_families(view, policy, writer.sink());
+  return writer.text() + text_of(build);
 }
 
 Renderer::Renderer(const Build& build, checks::Policy policy)
@@ -57,24 +53,22 @@ Renderer::Page Renderer::page(const std::shared_ptr<const ClusterState>& state, 
     const Known known = known_at(*state, now);
     // Renders while it holds the lock, because other threads would only render the same.
     if (lasting_.state != state || lasting_.known != known) {
-      std::string text;
-      // The length usually changes little.
-      text.reserve(lasting_.text ? lasting_.text->text().size() : 0);
+      TextWriter writer;
       const View view{*state, known};
-      present_families(view, to(text));
-      finding_families(view, policy_, to(text));
-      history_families(*state, to(text));
-      text += build_;
+      present_families(view, writer.sink());
+      finding_families(view, policy_, writer.sink());
+      history_families(*state, writer.sink());
       lasting_ = {.state = state,
                   .known = known,
-                  .text = std::make_shared<const SharedBeginning>(std::move(text))};
+                  .text = std::make_shared<const SharedBeginning>(writer.text() + build_)};
     }
     page.lasting = lasting_.text;
     lost_shown_ = std::max(lost_shown_, time_without_quorum(*state, now));
     lost = lost_shown_;
   }
-  momentary_families(*state, now, lost, self, to(page.momentary));
-  page.momentary += process;
+  TextWriter momentary;
+  momentary_families(*state, now, lost, self, momentary.sink());
+  page.momentary = momentary.text() + process;
   return page;
 }
 

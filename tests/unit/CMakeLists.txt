@@ -152,7 +152,8 @@ add_unit_tests(exposition_tests
     process_test.cpp
     renderer_test.cpp
     table_test.cpp
-    text_test.cpp
+    text_writer_test.cpp
+    no_memory.cpp
   LIBRARIES exposition page_text print_model)
 target_compile_definitions(exposition_tests PRIVATE
   METRICS_DOCUMENT="${PROJECT_SOURCE_DIR}/docs/metrics.md")
