@@ -1,6 +1,7 @@
 # What is installed, and the packages that are made of it:
 #
-#   cmake --preset release && cmake --build --preset release && cpack --preset deb    (or rpm)
+#   cmake --preset release && cmake --build --preset release && cpack --preset deb
+#   deploy/portable --packages    (the RPM and the tar archive)
 #
 # The same commit gives the same bytes of the .deb, wherever and whenever it is made, under the same
 # umask: times are those of the commit, or what SOURCE_DATE_EPOCH says, and compilers name no directory
@@ -8,19 +9,13 @@
 
 set(package prometheus-corosync-exporter)
 set(generated ${CMAKE_CURRENT_BINARY_DIR}/package)
-set(COROSYNC_EXPORTER_CONTACT "" CACHE STRING
-  "Who answers for the packages: NAME <ADDRESS>; empty: the commit's author")
-
-function(ask_git format result)
-  execute_process(COMMAND git -c safe.directory=* log -1 --format=${format}
-                  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
-                  OUTPUT_VARIABLE answer OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
-  set(${result} ${answer} PARENT_SCOPE)
-endfunction()
+set(COROSYNC_EXPORTER_CONTACT "$ENV{COROSYNC_EXPORTER_CONTACT}" CACHE STRING
+  "Who answers for the packages, and gets reports of vulnerabilities: NAME <ADDRESS>; empty: nobody")
 
 set(epoch $ENV{SOURCE_DATE_EPOCH})
 if(NOT epoch)
-  ask_git(%ct epoch)
+  execute_process(COMMAND git -c safe.directory=* log -1 --format=%ct WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
+                  OUTPUT_VARIABLE epoch OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
 endif()
 if(epoch)
   set(ENV{SOURCE_DATE_EPOCH} ${epoch}) # string(TIMESTAMP) heeds it
@@ -28,9 +23,17 @@ endif()
 string(TIMESTAMP DATE %Y-%m-%d UTC)
 string(TIMESTAMP CHANGELOG_DATE "%a, %d %b %Y %H:%M:%S +0000" UTC)
 
-set(CPACK_PACKAGE_CONTACT ${COROSYNC_EXPORTER_CONTACT})
-if(NOT CPACK_PACKAGE_CONTACT)
-  ask_git("%an <%ae>" CPACK_PACKAGE_CONTACT)
+set(security ${PROJECT_SOURCE_DIR}/SECURITY.md)
+if(COROSYNC_EXPORTER_CONTACT)
+  set(CPACK_PACKAGE_CONTACT "${COROSYNC_EXPORTER_CONTACT}")
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${security})
+  file(READ ${security} text)
+  string(REPLACE "**This copy has no contact address.**" "Write to **${COROSYNC_EXPORTER_CONTACT}**." text "${text}")
+  set(security ${generated}/SECURITY.md)
+  file(WRITE ${security} "${text}")
+else()
+  # A Debian package must have an address. Mail cannot be sent to this one (RFC 2606).
+  set(CPACK_PACKAGE_CONTACT "No contact address <nobody@corosync-exporter.invalid>")
 endif()
 
 # ---- What is made for it ------------------------------------------------------------------------
@@ -64,6 +67,14 @@ add_custom_command( # as the changelog is packed
   COMMAND sed "s/(CHANGELOG.md)/(CHANGELOG.md.gz)/" ${PROJECT_SOURCE_DIR}/README.md > ${generated}/README.md
   DEPENDS ${PROJECT_SOURCE_DIR}/README.md
   VERBATIM)
+file(READ ${CMAKE_CURRENT_LIST_DIR}/copyright copyright)
+if(COROSYNC_EXPORTER_PORTABLE)
+  file(READ ${CMAKE_CURRENT_LIST_DIR}/copyright-portable more)
+  string(APPEND copyright "\n${more}")
+endif()
+file(WRITE ${generated}/copyright "${copyright}")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
+  ${CMAKE_CURRENT_LIST_DIR}/copyright ${CMAKE_CURRENT_LIST_DIR}/copyright-portable)
 add_custom_target(package_files ALL DEPENDS ${generated}/README.md
   ${generated}/corosync-exporter.8.gz ${generated}/changelog.gz ${generated}/CHANGELOG.md.gz)
 
@@ -72,6 +83,7 @@ add_custom_target(package_files ALL DEPENDS ${generated}/README.md
 set(data share/${package})
 set(doc share/doc/${package})
 install(TARGETS corosync-exporter DESTINATION bin)
+install(PROGRAMS deploy/may-stop DESTINATION bin RENAME corosync-exporter-may-stop)
 install(FILES deploy/systemd/${package}.service DESTINATION lib/systemd/system)
 install(FILES deploy/systemd/${package}.sysusers DESTINATION lib/sysusers.d RENAME ${package}.conf)
 install(FILES deploy/systemd/${package}.default DESTINATION /etc/default RENAME ${package})
@@ -83,12 +95,12 @@ install(DIRECTORY deploy/prometheus/ DESTINATION ${data}/prometheus PATTERN READ
 install(PROGRAMS deploy/prometheus/operator DESTINATION ${data}/prometheus)
 install(FILES dashboards/corosync-cluster.json dashboards/corosync-fleet.json DESTINATION ${data}/dashboards)
 install(FILES ${generated}/corosync-exporter.8.gz DESTINATION share/man/man8)
-install(FILES deploy/package/copyright ${generated}/changelog.gz ${generated}/CHANGELOG.md.gz DESTINATION ${doc})
+install(FILES ${generated}/copyright ${generated}/changelog.gz ${generated}/CHANGELOG.md.gz DESTINATION ${doc})
 
 # The documents lie as in the source, so that their links hold. What they link that belongs elsewhere has a
 # symbolic link in its place.
 install(FILES ${generated}/README.md ARCHITECTURE.md CONTRIBUTING.md HACKING.md
-  SECURITY.md Dockerfile DESTINATION ${doc})
+  ${security} Dockerfile DESTINATION ${doc})
 install(DIRECTORY docs DESTINATION ${doc})
 install(FILES dashboards/README.md DESTINATION ${doc}/dashboards)
 install(FILES deploy/prometheus/README.md DESTINATION ${doc}/deploy/prometheus)
@@ -96,10 +108,13 @@ install(FILES deploy/compose.yaml DESTINATION ${doc}/deploy)
 install(DIRECTORY deploy/grafana DESTINATION ${doc}/deploy)
 
 function(install_link file target)
-  install(CODE "file(CREATE_LINK ${target} \$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/${doc}/${file} SYMBOLIC)")
+  install(CODE "file(CREATE_LINK ${target} \$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/${file} SYMBOLIC)")
 endfunction()
-install_link(deploy/status.schema.json ../../../${package}/status.schema.json)
-install_link(deploy/prometheus/targets ../../../../${package}/prometheus/targets)
+install_link(${doc}/deploy/status.schema.json ../../../${package}/status.schema.json)
+install_link(${doc}/deploy/prometheus/targets ../../../../${package}/prometheus/targets)
+
+# One manual page describes both programs.
+install_link(share/man/man8/corosync-exporter-may-stop.8.gz corosync-exporter.8.gz)
 
 # ---- The packages -------------------------------------------------------------------------------
 
@@ -127,6 +142,7 @@ set(CPACK_DEBIAN_PACKAGE_DEPENDS
   "procps" # /bin/kill, of the service's ExecReload=
   "systemd | systemd-standalone-sysusers | systemd-sysusers")
 list(JOIN CPACK_DEBIAN_PACKAGE_DEPENDS ", " CPACK_DEBIAN_PACKAGE_DEPENDS)
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS curl) # for corosync-exporter-may-stop; the service does not need it
 # Not recommended: apt would install corosync on a wrong host, and start it as a cluster of one node.
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "corosync, prometheus")
 set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
@@ -134,12 +150,12 @@ set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA postinst prerm postrm conffiles)
 list(TRANSFORM CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA PREPEND ${CMAKE_CURRENT_LIST_DIR}/)
 
-# To be built where it is to run: what it needs are that system's libraries.
 set(CPACK_RPM_FILE_NAME RPM-DEFAULT)
 set(CPACK_RPM_PACKAGE_LICENSE "Apache-2.0 AND MIT AND Zlib AND BSD-3-Clause AND BSL-1.0")
 set(CPACK_RPM_PACKAGE_GROUP Unspecified)
+set(CPACK_RPM_PACKAGE_VENDOR "The corosync-exporter authors")
 set(CPACK_PACKAGE_RELOCATABLE OFF)
-set(CPACK_RPM_PACKAGE_REQUIRES systemd)
+set(CPACK_RPM_PACKAGE_REQUIRES "systemd, curl")
 set(CPACK_RPM_USER_FILELIST "%config(noreplace) /etc/default/${package}")
 set(CPACK_RPM_EXCLUDE_FROM_AUTO_FILELIST_ADDITION
   /etc /etc/default /etc/corosync /usr/lib /usr/lib/systemd /usr/lib/systemd/system /usr/lib/sysusers.d
@@ -147,5 +163,9 @@ set(CPACK_RPM_EXCLUDE_FROM_AUTO_FILELIST_ADDITION
 set(CPACK_RPM_POST_INSTALL_SCRIPT_FILE ${CMAKE_CURRENT_LIST_DIR}/rpm-post)
 set(CPACK_RPM_PRE_UNINSTALL_SCRIPT_FILE ${CMAKE_CURRENT_LIST_DIR}/rpm-preun)
 set(CPACK_RPM_POST_UNINSTALL_SCRIPT_FILE ${CMAKE_CURRENT_LIST_DIR}/rpm-postun)
+
+if(COROSYNC_EXPORTER_PORTABLE)
+  include(${CMAKE_CURRENT_LIST_DIR}/portable.cmake)
+endif()
 
 include(CPack)

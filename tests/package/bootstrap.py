@@ -61,7 +61,7 @@ def kept(suite, directory, packages, *options):
     """Installs the suite into `directory`, unless it already has these packages. Returns `directory`."""
     stamp = directory / '.packages'
     wanted = [*packages, *options]
-    if not stamp.exists() or stamp.read_text().split('\n') != wanted:
+    if not stamp.exists() or not set(wanted) <= set(stamp.read_text().split('\n')):
         shutil.rmtree(directory, ignore_errors=True)
         directory.parent.mkdir(parents=True, exist_ok=True)
         make(suite, directory, packages, *options)

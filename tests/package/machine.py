@@ -17,6 +17,7 @@ from waiting import wait_until
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BUILD = ROOT / 'build' / 'release'
+PORTABLE = ROOT / 'build' / 'portable'
 PACKAGE = 'prometheus-corosync-exporter'
 SERVICE = f'{PACKAGE}.service'
 PORT = 10056
@@ -34,8 +35,8 @@ def why_not():
         return f'{", ".join(missing)} missing: deploy/packages packaging'
     if 'cgroup2' not in pathlib.Path('/proc/mounts').read_text():
         return 'no cgroup2 is mounted here'
-    if not (ROOT / 'build' / 'civetweb').exists():
-        return "a package needs civetweb's source: deploy/civetweb"
+    if not all((ROOT / 'build' / source).exists() for source in ('civetweb', 'prometheus-cpp')):
+        return 'a package needs the sources that deploy/civetweb fetches'
     return ''
 
 
@@ -58,6 +59,29 @@ def build_package(directory, version=None):
     return next(directory.glob('*.deb'))
 
 
+def build_portable():
+    """Builds the portable program. Returns its RPM and its archive."""
+    _checked('deploy/portable', '--packages')
+    return next(PORTABLE.glob('*.rpm')), next(PORTABLE.glob('*.tar.gz'))
+
+
+def build_rpm(directory, version):
+    """Packages the last portable build as that version."""
+    _checked('cpack', '--config', PORTABLE / 'cmake' / 'CPackConfig.cmake', '-G', 'RPM', '-B', directory,
+             '-D', f'CPACK_PACKAGE_VERSION={version}')
+    return next(directory.glob('*.rpm'))
+
+
+def build_provider(directory, names):
+    """Builds an RPM without files that provides these names, because rpm does not know Debian's packages."""
+    directory.mkdir()
+    spec = directory / 'provider.spec'
+    spec.write_text('Name: provider\nVersion: 1\nRelease: 1\nSummary: -\nLicense: none\nBuildArch: noarch\n'
+                    + ''.join(f'Provides: {name}\n' for name in names) + '%description\n%files\n')
+    _checked('rpmbuild', '-bb', '--define', f'_topdir {directory}', spec)
+    return next(directory.rglob('*.rpm'))
+
+
 def field(package, name):
     return _checked('dpkg-deb', '--field', package, name).strip()
 
@@ -69,12 +93,12 @@ def dependencies(package):
 
 
 def root_of(suite, packages):
-    """A directory with the suite, systemd, corosync and these packages. It is created once and then kept.
+    """A directory with the suite, systemd, corosync, curl, rpm and these packages. It is created once and then kept.
 
     Raises OSError if it cannot be created, for example without a network.
     """
     return bootstrap.kept(suite, ROOT / 'build' / 'machines' / suite,
-                          ['systemd', 'systemd-sysv', 'dbus', 'corosync', *packages])
+                          ['systemd', 'systemd-sysv', 'dbus', 'corosync', 'curl', 'rpm', *packages])
 
 
 class Machine:

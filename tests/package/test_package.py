@@ -11,6 +11,7 @@ import signal
 import sys
 import tempfile
 import unittest
+import uuid
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'cluster'))
 
@@ -18,94 +19,35 @@ import machine
 import namespaces
 from certificates import basic, bcrypt
 from machine import PACKAGE, SERVICE
+from machine_case import DEFAULTS, FORMER, PATIENCE_SECONDS, RECORD, SERVE_SECONDS, UIDGID, MachineCase
 from waiting import every, wait_until
 
 SKIPPED = 77  # ctest's SKIP_RETURN_CODE
 
 SUITES = ('bookworm', 'trixie')
 
-# The longest time from the end of the installation until the exporter has metrics.
-SERVE_SECONDS = 10
-# Much longer than anything else takes.
-PATIENCE_SECONDS = 30
-
-# The version of all builds before 1.0.0.
-FORMER = '0.1.0'
-
 WATCHDOG_SECONDS = 5
+BOOT_ID = '/proc/sys/kernel/random/boot_id'
 WEB_CONFIG = '/etc/corosync-exporter.yml'
-UIDGID = '/etc/corosync/uidgid.d'
-DEFAULTS = f'/etc/default/{PACKAGE}'
 
 
-class PackageTest(unittest.TestCase):
-    directory = None  # for temporary files
+class PackageTest(MachineCase):
     package_file = None
-    root = None  # the machine's root directory
 
     @classmethod
     def setUpClass(cls):
-        cls.machine = machine.Machine(cls.root, cls.directory / 'boot.log')
-        cls.addClassCleanup(cls.machine.down)
+        super().setUpClass()
         cls.version = machine.field(cls.package_file, 'Version')
         cls.package = cls.machine.give(cls.package_file)
         cls.former = cls.machine.give(machine.build_package(cls.directory / 'former', FORMER))
-        # The tests restart corosync more often than systemd allows by default.
-        cls.machine.configure('corosync.service', '[Unit]\nStartLimitIntervalSec=0\n')
 
     # Each test starts with corosync running, and without any trace of the package.
     def setUp(self):
         self.run_in('dpkg', '--purge', PACKAGE)
         self.run_in('systemctl', 'restart', 'corosync')
 
-    def run_in(self, *command):
-        return self.machine.read(*command)
-
     def install(self, package=None):
         self.run_in('dpkg', '--install', package or self.package)
-
-    # --- the state of the machine ---
-
-    def wait_for_quorate(self, seconds=SERVE_SECONDS):
-        def quorate():
-            page = self.machine.page()
-            self.assertEqual(page.value('corosync_up'), 1)
-            self.assertEqual(page.value('corosync_quorate'), 1)
-            return True
-        wait_until(quorate, seconds, 'the exporter shows that corosync is quorate')
-
-    def wait_for_down(self):
-        wait_until(lambda: self.machine.page().value('corosync_up') == 0, PATIENCE_SECONDS,
-                   'the exporter shows that corosync is down')
-
-    def main_pid(self, service=SERVICE):
-        return int(self.machine.property('MainPID', service))
-
-    def admitted_now(self):
-        """The keys that give users other than root access to the running corosync."""
-        return {line.split()[0] for line in self.run_in('corosync-cmapctl').splitlines()
-                if line.startswith('uidgid.')}
-
-    def admitted_later(self):
-        """The files that give users access after the next start of corosync."""
-        return {file.name: file.read_text() for file in self.machine.path(UIDGID).glob('*')}
-
-    def number(self):
-        return self.run_in('id', '-u', 'corosync-exporter')
-
-    def assert_let_in(self):
-        number = self.number()
-        keys = {f'uidgid.uid.{number}', f'uidgid.config.uid.{number}'}  # set at run time, and from the file
-        self.assertTrue(self.admitted_now() and self.admitted_now() <= keys, self.admitted_now())
-        self.assertEqual(self.admitted_later(),
-                         {'corosync-exporter': f'uidgid {{\n    uid: {number}\n}}\n'})
-
-    def assert_not_let_in(self):
-        self.assertEqual((self.admitted_now(), self.admitted_later()), (set(), {}))
-
-    def assert_corosync_restarts(self):
-        self.run_in('systemctl', 'restart', 'corosync')
-        self.assertEqual(self.machine.property('ActiveState', 'corosync'), 'active')
 
     # --- tests ---
 
@@ -239,6 +181,36 @@ class PackageTest(unittest.TestCase):
         self.assert_corosync_restarts()
         self.wait_for_quorate(PATIENCE_SECONDS)
 
+    def test_the_record_survives_an_upgrade_and_a_removal_but_not_a_purge(self):
+        self.install(self.former)
+        self.wait_for_quorate()
+        written = self.wait_for_record()
+
+        self.install()
+        self.wait_for_quorate()
+        self.assert_record_has_grown_from(written)
+
+        self.run_in('dpkg', '--remove', PACKAGE)
+        self.assertLessEqual(written, self.record())
+        self.run_in('dpkg', '--purge', PACKAGE)
+        self.assertFalse(self.machine.path(RECORD).exists())
+
+    def test_the_service_sees_a_reset_from_inside_its_sandbox(self):
+        self.install()
+        self.wait_for_record()
+        self.run_in('systemctl', 'kill', '--signal=STOP', SERVICE)
+        self.machine.path('/run/boot_id').write_text(f'{uuid.uuid4()}\n')
+        self.run_in('mount', '--bind', '/run/boot_id', BOOT_ID)
+        self.addCleanup(self.run_in, 'umount', BOOT_ID)
+        self.run_in('systemctl', 'kill', '--signal=KILL', SERVICE)  # systemd starts it again
+        wait_until(lambda: self.machine.page().total('corosync_host_resets_total') == 1, PATIENCE_SECONDS,
+                   'the exporter has found the reset')
+
+    def test_may_stop_asks_the_service(self):
+        self.install()
+        self.wait_for_quorate()
+        self.assert_may_stop_answers()
+
     def test_removal_withdraws_access_to_corosync(self):
         self.install()
         self.wait_for_quorate()
@@ -311,9 +283,6 @@ class PackageTest(unittest.TestCase):
     def package_state(self):
         return self.run_in('dpkg-query', '--show',
                            '--showformat=${Version} ${db:Status-Status}', PACKAGE)
-
-    def command_line(self):
-        return self.machine.path(f'/proc/{self.main_pid()}/cmdline').read_text().replace('\0', ' ')
 
 
 def main():

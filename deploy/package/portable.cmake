@@ -1,0 +1,28 @@
+# The packages of the portable program: one RPM for RHEL, SLES and their relatives, and a tar archive. Included by
+# package.cmake. The same commit gives the same bytes, as with the .deb.
+
+install(FILES LICENSE DESTINATION ${doc}) # only Debian has it in /usr/share/common-licenses
+
+set(CPACK_RPM_PACKAGE_ARCHITECTURE ${CMAKE_SYSTEM_PROCESSOR})
+string(APPEND CPACK_RPM_PACKAGE_LICENSE " AND GPL-3.0-or-later WITH GCC-exception-3.1")
+# rpm cannot see the libraries that the program loads by itself. They are named by their files, because each
+# distribution has other names for their packages. libcfg and libqb have other numbers on some.
+foreach(library IN ITEMS libquorum.so.5 libvotequorum.so.8 libcmap.so.4)
+  string(APPEND CPACK_RPM_PACKAGE_REQUIRES ", ${library}()(64bit)")
+endforeach()
+# xz, because the rpm of SLES 15 may not know zstd.
+set(CPACK_RPM_COMPRESSION_TYPE xz)
+set(CPACK_RPM_SPEC_MORE_DEFINE "
+%define __os_install_post %{nil}
+%define _build_id_links none
+%define _buildhost localhost
+%define use_source_date_epoch_as_buildtime 1
+%define clamp_mtime_to_source_date_epoch 1")
+
+string(REPLACE x86_64 amd64 architecture ${CMAKE_SYSTEM_PROCESSOR})
+string(REPLACE aarch64 arm64 architecture ${architecture})
+add_custom_target(archive
+  COMMAND ${CMAKE_CURRENT_LIST_DIR}/archive ${CMAKE_CURRENT_BINARY_DIR} "${epoch}"
+    ${generated}/corosync-exporter-${COROSYNC_EXPORTER_VERSION}.linux-${architecture}.tar.gz
+  DEPENDS corosync-exporter package_files
+  VERBATIM)

@@ -1,0 +1,67 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Compares the cost of a scrape in the portable program and in Debian's build. They run in turns in one run, so
+that the ratio is reliable on any machine."""
+
+import contextlib
+import shutil
+import statistics
+import subprocess
+
+import bench
+from certificates import Authority
+
+NODES = 3
+PROGRAMS = {'debian': bench.EXPORTER, 'portable': bench.ROOT / 'build' / 'portable' / 'corosync-exporter'}
+# {title: (scheme, headers)}
+WAYS = {'like Prometheus: compressed, on one connection': ('http', ['Accept-Encoding: gzip']),
+        'plain, each on a new connection': ('http', ['Connection: close']),
+        'like Prometheus, over HTTPS': ('https', ['Accept-Encoding: gzip'])}
+
+
+def measure(quick):
+    if not shutil.which('micromamba'):
+        return 'Not measured: deploy/portable needs micromamba.'
+    subprocess.run([bench.ROOT / 'deploy' / 'portable'], stdout=subprocess.DEVNULL, check=True)
+    rounds = 1 if quick else 9
+    with bench.cluster(NODES) as cluster, contextlib.ExitStack() as stack:
+        servers = _start(cluster, stack)
+        costs = {(way, name): [] for way in WAYS for name in PROGRAMS}
+        for _ in range(rounds):
+            for way, name in costs:
+                scheme, headers = WAYS[way]
+                costs[way, name].append(_microseconds_of_cpu(cluster, *servers[name, scheme], headers))
+        resident = {name: bench.mebibytes(bench.memory(servers[name, 'http'][0])['resident']) for name in PROGRAMS}
+    return '\n\n'.join([
+        f'A real cluster of {NODES} nodes, and one client that scrapes without pauses, in turns of 1 s; medians of '
+        f'{rounds} rounds. The ratio is the median of the ratios of each round; it should be at most 1.2.',
+        bench.table(['', "Debian's build, CPU in µs", 'portable, CPU in µs', 'ratio'],
+                    [_row(way, costs[way, 'debian'], costs[way, 'portable']) for way in WAYS]),
+        f"The portable program has {PROGRAMS['portable'].stat().st_size / 1e6:.1f} MB. Its resident memory is "
+        f"{resident['portable']}, that of Debian's build {resident['debian']}."])
+
+
+def _start(cluster, stack):
+    """Starts each program with HTTP and with HTTPS. Returns {(name, scheme): (pid, address)}."""
+    work = cluster.directory.parent
+    pair = Authority(work / 'authority').issue('server', 'rsa:2048')
+    (work / 'web.yml').write_text(f'tls_server_config: {{cert_file: {pair.certificate}, key_file: {pair.key}}}\n')
+    servers = {}
+    for name, program in PROGRAMS.items():
+        for scheme, flags in (('http', []), ('https', [f'--web.config.file={work}/web.yml'])):
+            address = f'127.0.0.1:{10056 + len(servers)}'
+            process = stack.enter_context(bench.running(
+                cluster.command(bench.NODE, program, f'--web.listen-address={address}', *flags)))
+            bench.wait_for_full_page(cluster, f'{scheme}://{address}', NODES)
+            servers[name, scheme] = process.pid, f'{scheme}://{address}'
+    return servers
+
+
+def _microseconds_of_cpu(cluster, pid, address, headers):
+    before = bench.cpu(pid)
+    requests = bench.wrk(cluster, address, 1, *headers)['requests']
+    return (bench.cpu(pid) - before) / requests * 1e6
+
+
+def _row(way, debian, portable):
+    ratio = statistics.median(ours / theirs for ours, theirs in zip(portable, debian))
+    return [way, statistics.median(debian), statistics.median(portable), ratio]
