@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # For "deploy/quickstart --stack", which sources this file: runs an exporter on every node of the
 # throwaway cluster, and Debian's Prometheus and Alertmanager with deploy/prometheus on this
-# machine's loopback address. Uses children, fail and print_step of quickstart.
+# machine's loopback address. Uses children, records, fail and print_step of quickstart.
 
 prometheus_url=http://127.0.0.1:9090
 alertmanager_url=http://127.0.0.1:9093
@@ -23,7 +23,9 @@ stack_ports() {
 start_stack() { # EXPORTER
   local node targets=()
   for node in "${stack_nodes[@]}"; do
-    deploy/lab exec "$node" "$1" --web.listen-address="127.0.0.1:$(stack_port "$node")" &
+    mkdir "${records:?}/node$node"
+    deploy/lab exec "$node" "$1" --web.listen-address="127.0.0.1:$(stack_port "$node")" \
+      --storage.path="$records/node$node" &
     children+=($!)
     deploy/lab forward "$node" "$(stack_port "$node")" &
     children+=($!)

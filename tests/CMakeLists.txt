@@ -112,6 +112,17 @@ add_test(NAME image COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/image/tes
 set_tests_properties(release image PROPERTIES
   LABELS long RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
 
+# The portable program has its own toolchain, and takes minutes to build. Only the first check needs no such build.
+add_check(portable_imports portable-imports ${PROJECT_SOURCE_DIR} $<TARGET_FILE:corosync-exporter>)
+foreach(architecture amd64 arm64)
+  add_test(NAME portable_${architecture}
+    COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/check-portable ${PROJECT_SOURCE_DIR} ${architecture})
+endforeach()
+add_test(NAME portable_packages COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/package/test_portable.py)
+set_tests_properties(portable_amd64 portable_arm64 portable_packages PROPERTIES
+  LABELS long RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
+set_tests_properties(release PROPERTIES TIMEOUT 5400) # builds the program six times
+
 # Other builds of the sources. With nice, they use the CPU time that the long tests on clusters leave.
 foreach(script IN ITEMS coverage compilers cross)
   add_test(NAME ${script} COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/${script})
