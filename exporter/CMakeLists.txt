@@ -62,10 +62,12 @@ add_library(watch STATIC
   watch/error.cpp
   watch/generation.cpp
   watch/membership_tracker.cpp
+  watch/link_traffic.cpp
   watch/readings.cpp
   watch/statistics_reader.cpp
   watch/subscription.cpp
   watch/this_machine.cpp
+  watch/totem_counters.cpp
   watch/votequorum_reader.cpp
   watch/watcher.cpp)
 target_link_libraries(watch PUBLIC chronicle model system)

@@ -121,6 +121,7 @@ add_unit_tests(watch_tests MEASURES_TIME
     error_test.cpp
     fake_corosync_test.cpp
     generation_test.cpp
+    fewer_calls_test.cpp
     handle_test.cpp
     membership_tracker_test.cpp
     no_memory.cpp

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "watch/link_traffic.h"
+
+#include <array>
+#include <string_view>
+#include <utility>
+
+namespace corosync_exporter::watch {
+
+using namespace model;
+
+namespace {
+
+using Counter = std::uint64_t TrafficCounters::*;
+
+// The names in corosync's exec/stats.c.
+constexpr std::array<std::pair<Traffic, std::string_view>, 4> traffics{{
+    {Traffic::data, "data"},
+    {Traffic::ping, "ping"},
+    {Traffic::pong, "pong"},
+    {Traffic::pmtu, "pmtu"},
+}};
+
+struct Direction {
+  std::string_view prefix;
+  Counter packets;
+  Counter bytes;
+};
+constexpr std::array<Direction, 2> directions{{
+    {"rx_", &TrafficCounters::receive_packets, &TrafficCounters::receive_bytes},
+    {"tx_", &TrafficCounters::transmit_packets, &TrafficCounters::transmit_bytes},
+}};
+
+// One reading of a link, which begins with the counters of the reading before.
+class TrafficReading {
+ public:
+  TrafficReading(const LinkTraffic::Read& read, LinkTraffic::Counters last)
+      : read_{read}, is_first_{last.empty()}, counters_{std::move(last)} {}
+
+  LinkTraffic::Counters take() && {
+    for (const Direction& direction : directions) {
+      read_direction(direction);
+    }
+    read_failures("tx_total_errors", "_errors", &TrafficCounters::transmit_errors);
+    read_failures("rx_total_retries", "_retries", &TrafficCounters::transmit_retries);  // misnamed
+    return is_whole_ ? std::move(counters_) : LinkTraffic::Counters{};
+  }
+
+ private:
+  // The total is read after its parts. They only grow, so it is their sum only if none is old.
+  void read_direction(const Direction& way) {
+    const auto packets = [&](Traffic kind) {
+      return update(kind, way.prefix, "_packets", way.packets);
+    };
+    const auto bytes = [&](Traffic kind) { return update(kind, way.prefix, "_bytes", way.bytes); };
+    if (packets(Traffic::data) && !is_first_) {
+      bytes(Traffic::data);
+    }
+    for (const Traffic kind : {Traffic::ping, Traffic::pong}) {
+      TrafficCounters& probes = counters_[kind];
+      const std::uint64_t size =
+          probes.*way.packets != 0 ? probes.*way.bytes / probes.*way.packets : 0;
+      packets(kind);
+      probes.*way.bytes = probes.*way.packets * size;
+    }
+    const auto total = is_first_ ? std::nullopt : read_(std::string{way.prefix} + "total_bytes");
+    if (total == sum_of(way.bytes)) {
+      return;
+    }
+    packets(Traffic::pmtu);
+    bytes(Traffic::pmtu);
+    if (total != sum_of(way.bytes)) {
+      bytes(Traffic::data);
+      bytes(Traffic::ping);
+      bytes(Traffic::pong);
+    }
+  }
+
+  void read_failures(const std::string& total, std::string_view suffix, Counter counter) {
+    if (is_first_ || read_(total) != sum_of(counter)) {
+      for (const auto& [kind, name] : traffics) {
+        update(kind, "tx_", suffix, counter);
+      }
+    }
+  }
+
+  // Returns whether the counter has moved.
+  bool update(Traffic kind, std::string_view prefix, std::string_view suffix, Counter counter) {
+    const std::string_view name = traffics.at(static_cast<std::size_t>(kind)).second;
+    const auto number = read_(std::string{prefix}.append(name).append(suffix));
+    is_whole_ = is_whole_ && number;
+    return std::exchange(counters_[kind].*counter, number.value_or(0)) != number;
+  }
+
+  [[nodiscard]] std::uint64_t sum_of(Counter counter) const {
+    std::uint64_t sum = 0;
+    for (const auto& [kind, counters] : counters_) {
+      sum += counters.*counter;
+    }
+    return sum;
+  }
+
+  const LinkTraffic::Read& read_;
+  const bool is_first_;
+  LinkTraffic::Counters counters_;
+  bool is_whole_ = true;
+};
+
+}  // namespace
+
+LinkTraffic::Counters LinkTraffic::refresh(const Read& read) {
+  last_ = TrafficReading{read, last_}.take();
+  return last_;
+}
+
+}  // namespace corosync_exporter::watch

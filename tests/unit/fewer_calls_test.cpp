@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+// Counters that are not read each time are never old, and calm costs few calls.
+#include <gtest/gtest.h>
+
+#include <array>
+#include <cstdint>
+#include <initializer_list>
+#include <map>
+#include <optional>
+#include <random>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+
+#include "print_model.h"
+#include "watch/link_traffic.h"
+#include "watch/totem_counters.h"
+
+namespace corosync_exporter::watch {
+namespace {
+
+// Counts as knet does.
+class LinkTrafficTest : public ::testing::Test {
+ protected:
+  void count(const std::string& direction, const std::string& kind, std::uint64_t bytes) {
+    ++keys[direction + "_" + kind + "_packets"];
+    keys[direction + "_" + kind + "_bytes"] += bytes;
+    keys[direction + "_total_bytes"] += bytes;
+  }
+  void count_calm() {
+    for (const char* const direction : {"rx", "tx"}) {
+      count(direction, "data", 128);
+      count(direction, "ping", ping_bytes);
+      count(direction, "pong", ping_bytes);
+    }
+  }
+  LinkTraffic::Counters refreshed(LinkTraffic& reader) {
+    calls = 0;
+    return reader.refresh([this](const std::string& key) {
+      ++calls;
+      return keys[key];
+    });
+  }
+  LinkTraffic::Counters read_whole() {
+    LinkTraffic fresh;
+    return refreshed(fresh);
+  }
+
+  std::map<std::string, std::uint64_t> keys;
+  std::uint64_t ping_bytes = 80;
+  int calls = 0;
+  LinkTraffic traffic;
+};
+
+TEST_F(LinkTrafficTest, CalmCostsHalfOfTheCalls) {
+  count_calm();
+  refreshed(traffic);
+  EXPECT_EQ(calls, 24);
+  count_calm();
+  const auto counters = refreshed(traffic);
+  EXPECT_EQ(calls, 12);
+  EXPECT_EQ(counters.at(model::Traffic::pong).transmit_bytes, 160);
+}
+
+TEST_F(LinkTrafficTest, EachReadingEqualsAWholeOneWhateverHappens) {
+  std::mt19937 random{1};
+  const std::array<std::string, 4> kinds{"data", "ping", "pong", "pmtu"};
+  for (int reading = 0; reading < 2000; ++reading) {
+    for (auto events = random() % 6; events > 0; --events) {
+      const std::string& kind = kinds.at(random() % kinds.size());
+      const auto what = random() % 100;
+      if (what == 0) {
+        keys.clear();  // stats.clear.knet
+      } else if (what == 1) {
+        ping_bytes = 56 + 8 * (random() % 6);  // another cipher
+      } else if (what < 6) {
+        ++keys["tx_" + kind + "_errors"];
+        ++keys["tx_total_errors"];
+      } else if (what < 10) {
+        ++keys["tx_" + kind + "_retries"];
+        ++keys["rx_total_retries"];
+      } else {
+        const bool is_probe = kind == "ping" || kind == "pong";
+        count(what % 2 == 0 ? "rx" : "tx", kind, is_probe ? ping_bytes : 64 + random() % 1400);
+      }
+    }
+    ASSERT_EQ(refreshed(traffic), read_whole()) << "reading " << reading;
+  }
+}
+
+class TotemCountersTest : public ::testing::Test {
+ protected:
+  TotemCountersTest() {
+    for (int reading = 0; reading < 3; ++reading) {
+      refresh();
+    }
+  }
+  void refresh() {
+    calls = 0;
+    counters.refresh([this](std::string_view key) {
+      if (key == failing) {
+        throw std::runtime_error{"cancelled"};
+      }
+      ++calls;
+      return keys[std::string{key}];
+    });
+  }
+  // Raises these counters, and expects that the next reading has all values.
+  void expect_after(std::initializer_list<const char*> raised) {
+    for (const char* const key : raised) {
+      ++keys[key];
+    }
+    refresh();
+    for (const auto& [key, value] : keys) {
+      EXPECT_EQ(counters.at(key), value) << key;
+    }
+  }
+
+  std::map<std::string, std::uint64_t> keys;
+  std::string failing;
+  int calls = 0;
+  TotemCounters counters;
+};
+
+TEST_F(TotemCountersTest, CalmCostsLessThanHalfOfTheCalls) {
+  expect_after({"orf_token_rx", "memb_merge_detect_rx", "rx_msg_dropped"});
+  EXPECT_EQ(calls, 12);
+  EXPECT_EQ(keys.size(), 27);
+}
+
+TEST_F(TotemCountersTest, FollowsEachStepOfANewRing) {
+  expect_after({"operational_token_lost", "gather_entered", "memb_join_tx", "memb_join_rx"});
+  expect_after({"commit_entered", "memb_commit_token_tx"});
+  expect_after({"memb_commit_token_rx", "recovery_entered"});
+  expect_after({});
+  expect_after({});
+  expect_after({"operational_entered", "mcast_tx"});
+}
+
+TEST_F(TotemCountersTest, FollowsMessagesAndTheirBacklog) {
+  expect_after({"token_hold_cancel_tx", "token_hold_cancel_rx"});
+  expect_after({"mcast_tx", "mcast_retx", "mcast_rx", "avg_backlog_calc"});
+  expect_after({});
+  expect_after({});
+  keys["avg_backlog_calc"] = 0;
+  expect_after({});
+}
+
+TEST_F(TotemCountersTest, AReadingThatFailedHalfWayHidesNothing) {
+  ++keys["memb_join_rx"];
+  ++keys["consensus_timeouts"];
+  failing = "gather_entered";
+  EXPECT_THROW(refresh(), std::runtime_error);
+  failing.clear();
+  expect_after({});
+}
+
+}  // namespace
+}  // namespace corosync_exporter::watch
