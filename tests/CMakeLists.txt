@@ -32,6 +32,8 @@ set(skipped 77) # what a test exits with that cannot run here; it says why
 if(COROSYNC_EXPORTER_SANITIZE MATCHES thread)
   set(CMAKE_UNITY_BUILD ON)
   set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
+  # g++ takes the files of such a unit for headers, which should have no anonymous namespace.
+  add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endif()
 
 add_subdirectory(unit)
