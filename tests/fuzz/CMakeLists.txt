@@ -33,11 +33,7 @@ function(add_fuzzer name)
   set_tests_properties(fuzz_${name} PROPERTIES LABELS fuzz TIMEOUT 120)
 endfunction()
 
-<<<<<<< Updated upstream
-add_fuzzer(cmap_keys LIBRARIES watch)
-add_fuzzer(record LIBRARIES record status)
-=======
 add_fuzzer(cmap_keys LIBRARIES watch corosync_libraries)
->>>>>>> Stashed changes
+add_fuzzer(record LIBRARIES record status)
 add_fuzzer(request LIBRARIES web)
 add_fuzzer(web_config LIBRARIES web)
