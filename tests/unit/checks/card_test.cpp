@@ -43,7 +43,7 @@ TEST(ConfigurationCardTest, SaysThatNothingWasFoundOnlyIfTheChecksWereMade) {
 
 TEST(ConfigurationCardTest, AHostCannotAddMarkup) {
   EXPECT_THAT(card_of(Configured{}.with_device("lms", {}, "node1.<img>").story()),
-              HasSubstr("device, node1.&lt;img&gt;, is"));
+              HasSubstr("(host: node1.&lt;img&gt;)"));
 }
 
 TEST(ConfigurationJsonTest, HasWhatTheOperatorHasDecided) {

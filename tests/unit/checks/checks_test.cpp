@@ -115,7 +115,7 @@ std::vector<Case> cases() {
       {"two_node_with_more_nodes", two().with(two_node)},
 
       {"qnetd_on_a_node", two().with_device("ffsplit", 1, "node2.example.org"),
-       "node2.example.org, is the node node2"},
+       "runs on node2 (host: node2.example.org)"},
       {"qnetd_on_a_node", two().with_device("ffsplit", 1, "node3")},
 
       {"no_fault_tolerance", two(),

@@ -1,0 +1,43 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""The card "Configuration" of the status page in a real browser."""
+
+import sys
+
+import browser
+from test_status_page import PageCase, case
+
+
+class ConfigurationCardTest(PageCase):
+    NODES = 2
+    CONF = {'quorum': {'two_node': 1}}
+
+    def is_above_the_nodes(self):
+        return self.browser.evaluate(
+            'document.querySelector(".configuration").offsetTop < document.querySelector(".nodes").offsetTop')
+
+    def test_it_is_quiet_with_advice_and_moves_up_with_a_warning(self):
+        exporter = self.start_connected_exporter(1, '--corosync.poll-interval=1s', '--config.ignore-check=even_votes')
+        self.open(exporter)
+        self.assertIn('The 2 nodes have one link', self.browser.text('.configuration'))
+        self.assertFalse(self.is_above_the_nodes())
+        self.shot('configuration-advice')
+
+        self.lab.reload(self.lab.conf(device={'votes': 1, 'net': {'host': 'node2'}}))
+        self.wait_for_page(lambda: self.browser.count('.configuration li.warning') == 2, 'shows both warnings')
+        self.assertIn('Corosync will not start again', self.browser.text('.configuration'))
+        self.assertTrue(self.is_above_the_nodes())
+        self.shot('configuration-warnings')
+        self.assert_no_fault()
+
+        self.open(exporter, width=360, dark=True)
+        self.shot('configuration-warnings-narrow')
+        self.browser.follow('.configuration a')
+        self.assertEqual(self.browser.text(':target'), 'CorosyncConfigUnsafe')
+
+
+if __name__ == '__main__':
+    if reason := browser.reason_to_skip():
+        print(f'skipped: {reason}')
+        sys.exit(case.SKIPPED)
+    case.main()
