@@ -14,8 +14,6 @@
 namespace corosync_exporter::checks {
 namespace {
 
-using model::NodeId;
-
 // votequorum keeps the required votes in one byte, so its rules do not hold for more votes.
 constexpr std::size_t most_required_votes = 255;
 
