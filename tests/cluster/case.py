@@ -70,6 +70,9 @@ ALL_SOURCES = {
     'corosync_link_ups_total',
     'corosync_link_connected',
 }
+if lab.IS_COROSYNC_2:  # it has no links, and its log has whole seconds
+    ALL_SOURCES -= {'corosync_link_ups_total', 'corosync_link_connected'}
+    LOG_SECONDS += 1
 OF_THE_EXPORTER = ('corosync_exporter_', 'process_')
 
 VOTES_FAMILIES = {

@@ -7,6 +7,7 @@ import datetime
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import tempfile
 
@@ -17,6 +18,15 @@ PROGRAM = pathlib.Path(__file__).resolve().parents[2] / 'deploy' / 'lab'
 # The longest wait until a cluster is complete again. Usually that takes 5 s. If a node stops just after
 # a ring was formed and restarts at once, its peers first form four rings without it, which takes 17 s.
 SETTLE_SECONDS = 40
+
+
+def _is_corosync_2():
+    corosync = shutil.which('corosync', path=os.environ['PATH'] + ':/usr/sbin:/sbin')
+    return bool(corosync) and b"version '2." in subprocess.run([corosync, '-v'], capture_output=True).stdout
+
+
+# With `tests/versions --corosync DIR`. Its keys, its log and the output of its tools differ.
+IS_COROSYNC_2 = _is_corosync_2()
 
 
 class Lab:
@@ -164,6 +174,8 @@ class Lab:
                 return False
         elif members(self.cmap(node)) != set(self.nodes):
             return False
+        if IS_COROSYNC_2:
+            return not any(self.faulty_rings(node).values())
         # A membership needs only one link, so it does not show whether the others work.
         return len(self.links) == 1 or all(
             link in peer and peer[link].connected
@@ -212,12 +224,14 @@ class Lab:
         """The files of libqb's connections in /dev/shm, with their paths inside the node."""
         root = pathlib.Path(f'/proc/{self.holder(node)}/root')
         # Corosync's black box is directly in /dev/shm, and intentionally stays after corosync exits.
-        return {f'/{file.relative_to(root)}' for file in root.glob('dev/shm/qb-*/*')}
+        # So are the files of libqb 1.0.3, which has no directory for each connection.
+        return {f'/{file.relative_to(root)}' for pattern in ('qb-*/*', 'qb-*-re*', 'qb-*-event-*', 'qb-*-control-*')
+                for file in root.glob(f'dev/shm/{pattern}') if not file.is_dir()}
 
     def shm_files_in_use(self, node):
         """Those of these files that the running corosync has mapped."""
         maps = pathlib.Path(f'/proc/{self.pid(node)}/maps').read_text()
-        return set(re.findall(r'/dev/shm/qb-\S+/\S+$', maps, re.MULTILINE))
+        return set(re.findall(r'/dev/shm/qb-(?!\S*blackbox)\S+$', maps, re.MULTILINE))
 
     # --- the state that corosync reports ---
 
@@ -260,6 +274,14 @@ class Lab:
                             in re.findall(r'nodeid: *(\d+):\s*(.+?) *$', words, re.MULTILINE)}
                 for link, words
                 in re.findall(r'^LINK ID (\d+).*\n((?:\t.*\n)*)', said, re.MULTILINE)}
+
+    def faulty_rings(self, node):
+        """The output of corosync 2's corosync-cfgtool -s: {ring: whether it is faulty}."""
+        # Its exit status is 1 if a ring is faulty.
+        said = subprocess.run(self.command(node, 'corosync-cfgtool', '-s'), capture_output=True, text=True,
+                              timeout=60).stdout
+        return {int(ring): 'FAULTY' in words for ring, words in re.findall(r'^RING ID (\d+)\n((?:\t.*\n)*)', said,
+                                                                           re.MULTILINE)}
 
     def status(self, node):
         """The output of corosync-quorumtool, or None if corosync does not answer."""
@@ -322,7 +344,9 @@ def corosync_conf(nodes, links=1, *, named=True, names=None, votes=None, provide
         conf = conf.replace(f' nodeid: {node}\n', f' nodeid: {node}\n        quorum_votes: {count}\n')
     if not provider:
         conf = re.sub(r'^ *provider: .*\n', '', conf, flags=re.MULTILINE)
-    if system:
+    if system and IS_COROSYNC_2:
+        conf += _conf_lines({'qb': {key.removeprefix('qb_'): value for key, value in system.items()}}, '')
+    elif system:
         conf += _conf_lines({'system': system}, '')
     for subsystem in debug:
         conf = conf.replace('logging {\n', 'logging {\n' + _conf_lines(
@@ -384,7 +408,8 @@ class Status:
     @staticmethod
     def of(text):
         said = dict(re.findall(r'^(\w[\w ]*): *(.*?) *$', text, re.MULTILINE))
-        leader, sequence = said['Ring ID'].split('.')
+        base = 10 if '/' in said['Ring ID'] else 16  # corosync 2 prints 1/12 for 1.c
+        leader, sequence = re.split('[./]', said['Ring ID'])
         rows = [(int(node), int(votes), rest) for node, votes, rest
                 in re.findall(r'^ +(\d+) +(\d+) +(.*)', text, re.MULTILINE)]
         with_device = ' Qdevice Name' in text
@@ -397,7 +422,7 @@ class Status:
                 device_votes = int(withheld[1]) if withheld else cast
         return Status(
             provider=said['Quorum provider'], node=int(said['Node ID']), ring=said['Ring ID'],
-            ring_leader=int(leader, 16), ring_sequence=int(sequence, 16),
+            ring_leader=int(leader, base), ring_sequence=int(sequence, base),
             quorate=said['Quorate'] == 'Yes', members=int(said['Nodes']),
             expected=int(said['Expected votes']), highest_expected=int(said['Highest expected']),
             total=int(said['Total votes']), required=int(said['Quorum'].split()[0]),
@@ -424,7 +449,7 @@ class Link:
 
 def members(cmap):
     """The node ids of the current members. Nodes that left stay in the map, with the status "left"."""
-    joined = re.compile(r'runtime\.members\.(\d+)\.status')
+    joined = re.compile(r'runtime\.(?:totem\.pg\.mrp\.srp\.)?members\.(\d+)\.status')
     return {int(match[1]) for key, value in cmap.items()
             if value == 'joined' and (match := joined.fullmatch(key))}
 
@@ -458,10 +483,11 @@ class LogLine:
     @staticmethod
     def of(text):
         match = re.match(
-            r'(\w{3} +\d+ [\d:]+\.\d+) \[\d+\] \S+ corosync (\w+) *\[(\w+) *\] (.*)', text)
+            r'(\w{3} +\d+ [\d:]+(?:\.\d+)?) \[\d+\] \S+ corosync (\w+) *\[(\w+) *\] (.*)', text)
         if not match:
             return None
         stamp, level, subsystem, words = match.groups()
+        stamp += '' if '.' in stamp else '.5'  # corosync 2 logs whole seconds
         # The timestamp has no year. It is this year, except if the test runs over New Year.
         now = datetime.datetime.now()
         moment = datetime.datetime.strptime(f'{now.year} {stamp}', '%Y %b %d %H:%M:%S.%f')
@@ -498,6 +524,12 @@ def announcements(lines):
         elif match := re.match(r'Sync (joined|left)\[\d+\]: (.*)', line.text):
             setattr(begun, match[1], tuple(map(int, match[2].split())))
         elif line.text.startswith('sending nodelist notification to (nil)'):
+            begun.time = line.time
+            announced.append(begun)
+        elif IS_COROSYNC_2 and line.text.startswith('A new membership'):
+            begun = Announcement(**{what: tuple(map(int, nodes.split()))
+                                    for what, nodes in re.findall(r'(joined|left):([ \d]+)', line.text)})
+        elif IS_COROSYNC_2 and line.text.startswith('Completed service synchronization'):
             begun.time = line.time
             announced.append(begun)
     return announced

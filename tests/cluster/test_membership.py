@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Three nodes start, are killed, stopped, cut off and reconnected; and votes are changed manually."""
 
+import unittest
+
 import case
 import lab
 from waiting import wait_until
@@ -126,6 +128,7 @@ class MembershipTest(case.ClusterCase):
     def _flips(self, node, position):
         return [quorate for _, quorate in lab.verdicts(self.lab.log(node, position))]
 
+    @unittest.skipIf(lab.IS_COROSYNC_2, 'corosync 2 has no runtime.force_gather')
     def test_a_new_ring_of_the_same_members_is_a_change_without_joins(self):
         exporter = self.start_connected_exporter(1)
         position = self.lab.log_end(1)
