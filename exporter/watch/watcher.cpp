@@ -88,16 +88,19 @@ void Watcher::receive() {
   }
   const bool was_syncing = is_syncing(state());
   bool is_news = false;
+  bool has_departure = false;
   for (auto& [at, event] : subscription_->take_events()) {
     // A quorum device may change its text often, and nothing else changes with it.
     is_news = is_news || !std::holds_alternative<model::DeviceInfoNotified>(event);
+    const auto* const list = std::get_if<NodeListNotified>(&event);
+    has_departure = has_departure || (list != nullptr && !list->left.empty());
     take(std::move(event), at);
   }
   if (failure) {
     lost(*failure);
   } else if (is_news) {
-    // No statistics were read during the sync, so read them now.
-    ask({.statistics = was_syncing && !is_syncing(state()), .urgent = true});
+    // No statistics were read during the sync, so read them now. They also show how a node left.
+    ask({.statistics = (was_syncing || has_departure) && !is_syncing(state()), .urgent = true});
   }
   chronicle_.publish();
 }

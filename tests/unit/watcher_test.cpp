@@ -513,6 +513,17 @@ TEST_F(WatcherTest, StatisticsAreReadAsSoonAsASyncHasEnded) {
   }));
 }
 
+TEST_F(WatcherTest, StatisticsAreReadIfADepartureAndItsVerdictArriveTogether) {
+  Timing timing = quick();
+  timing.poll_interval = never;
+  start(timing);
+  run_until_settled();
+  fake_corosync::change(
+      [](Cluster& cluster) { cluster.statistics["stats.srp.mcast_retx"] = std::uint64_t{77}; });
+  fake_corosync::form({.nodeid = 1, .seq = 12}, {1, 2}, true);
+  EXPECT_TRUE(run_until([&] { return state_.present->totem->retransmits == 77U; }));
+}
+
 // ---- Corosync ends and restarts ----------------------------------------------------------------
 
 TEST_F(WatcherTest, AKilledCorosyncIsNoticedAtOnceAndFoundAgain) {
