@@ -337,6 +337,14 @@ void add_link_statistics(const FamilySink& sink, const View& view) {
   add_link_traffic(sink, view);
 }
 
+void add_redundant_rings(const FamilySink& sink, const View& view) {
+  Family faulty{"corosync_rrp_ring_faulty"};
+  for (const RedundantRing& ring : view.redundant_rings()) {
+    faulty.add(ring.faulty ? 1 : 0, {{"ring", std::to_string(ring.number)}});
+  }
+  faulty.give_to(sink);
+}
+
 // One series for each entry of `counters`. Its key is the value of `label`.
 template <class Key>
 void add_map(const FamilySink& sink, FamilyName name, std::string_view label,
@@ -420,6 +428,7 @@ void present_families(const View& view, const FamilySink& sink) {
   add_known(sink, "corosync_votequorum_waiting_for_all", view.waiting_for_all());
   add_reachability(sink, view);
   add_link_statistics(sink, view);
+  add_redundant_rings(sink, view);
   if (const Totem* const totem = view.totem()) {
     add_totem(sink, *totem);
   }

@@ -492,6 +492,14 @@ inline constexpr auto links_table = std::to_array<Description>({
      .lifetime = Lifetime::reading,
      .help = "Repeated attempts to send on the link.",
      .source = "cmap `…tx_KIND_retries`"},
+    {.name = "corosync_rrp_ring_faulty",
+     .labels = "ring",
+     .unit = "0/1",
+     .lifetime = Lifetime::reading,
+     .help = "Whether corosync 2 has marked the redundant ring as faulty.",
+     .more =
+         "Only with corosync 2.4 and two rings. All nodes show the fault, wherever its cause is.",
+     .source = "cmap `runtime.totem.pg.mrp.rrp.N.faulty`"},
 });
 
 inline constexpr auto totem_table = std::to_array<Description>({

@@ -45,6 +45,8 @@ constexpr auto change_table = std::to_array<ChangeRow>({
     {ChangeKind::reloaded, "reloaded", Weight::info},
     {ChangeKind::reload_failed, "reload_failed", Weight::warning},
     {ChangeKind::sync_stuck, "sync_stuck", Weight::warning},
+    {ChangeKind::ring_faulty, "ring_faulty", Weight::warning},
+    {ChangeKind::ring_recovered, "ring_recovered", Weight::good},
     {ChangeKind::exporter_started, "exporter_started", Weight::info},
     {ChangeKind::exporter_stopped, "exporter_stopped", Weight::info},
     {ChangeKind::exporter_killed, "exporter_killed", Weight::warning},

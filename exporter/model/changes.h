@@ -48,7 +48,9 @@ enum class ChangeKind {
   slow_sync,            // `lasted`: from a new ring to its verdict
   reloaded,             // corosync.conf
   reload_failed,
-  sync_stuck,  // `lasted`: for at least this long, corosync has not announced totem's new ring
+  sync_stuck,      // `lasted`: for at least this long, corosync has not announced totem's new ring
+  ring_faulty,     // `ring`: a redundant ring of corosync 2
+  ring_recovered,  // `ring`
   // Only in the record:
   exporter_started,
   exporter_stopped,
@@ -100,6 +102,7 @@ struct Change {
   std::optional<std::uint64_t> times{};
   std::optional<std::uint64_t> sent{};
   std::optional<Signs> signs{};
+  std::optional<std::uint32_t> ring{};
   bool operator==(const Change&) const = default;
 };
 

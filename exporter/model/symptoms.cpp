@@ -58,6 +58,8 @@ std::vector<Change> Symptoms::observe(const Event& event, const ClusterState& be
     see_links(*links, present, now);
   } else if (const auto* const statistics = std::get_if<LinkStatisticsRead>(&event)) {
     see_flaps(*statistics, present);
+  } else if (const auto* const read = std::get_if<ConfigurationRead>(&event)) {
+    see_redundant_rings(read->redundant_rings, present);
   } else if (const auto* const totem = std::get_if<TotemRead>(&event)) {
     see_totem(totem->totem, present, now);
   }
@@ -142,9 +144,19 @@ void Symptoms::see_flaps(const LinkStatisticsRead& event, const Present& before)
   }
 }
 
+void Symptoms::see_redundant_rings(const RedundantRings& rings, const Present& before) {
+  for (const RedundantRing& ring : rings) {
+    const auto old = std::ranges::find(before.redundant_rings, ring.number, &RedundantRing::number);
+    if (old != before.redundant_rings.end() && old->faulty != ring.faulty) {
+      found_.push_back({.kind = ring.faulty ? ChangeKind::ring_faulty : ChangeKind::ring_recovered,
+                        .ring = ring.number});
+    }
+  }
+}
+
 void Symptoms::see_totem(const Totem& totem, const Present& before, SteadyTime now) {
   if (before.totem) {
-    see_token(totem, *before.totem);
+    see_token(totem, *before.totem, now);
     see_pauses(totem, *before.totem);
     see_unannounced_ring(totem, *before.totem, now);
     const Settings& settings = totem.settings;
@@ -159,7 +171,7 @@ void Symptoms::see_totem(const Totem& totem, const Present& before, SteadyTime n
 
 // Each lost token leads to a new ring. So the losses up to the first reading in a ring explain that
 // ring, and no later one.
-void Symptoms::see_token(const Totem& totem, const Totem& before) {
+void Symptoms::see_token(const Totem& totem, const Totem& before, SteadyTime now) {
   if (const std::uint64_t lost = lost_tokens(before, totem); lost > 0) {
     found_.push_back({.kind = ChangeKind::token_lost, .times = lost});
     signs_.token_lost = true;
@@ -169,7 +181,8 @@ void Symptoms::see_token(const Totem& totem, const Totem& before) {
     found_.push_back({.kind = ChangeKind::consensus_timed_out, .times = timeouts});
     signs_.consensus_timed_out = true;
   }
-  if (!std::exchange(has_new_ring_, false)) {
+  const bool may_predate_ring = totem.lag > Duration::zero() && last_ring_ > now - totem.lag;
+  if (may_predate_ring || !std::exchange(has_new_ring_, false)) {
     return;
   }
   Signs signs = std::exchange(signs_, {});

@@ -59,9 +59,10 @@ class Symptoms {
   void see_verdict(const QuorumNotified& event, const Present& before, SteadyTime now);
   void see_links(const ReachabilityRead& event, const Present& before, SteadyTime now);
   void see_flaps(const LinkStatisticsRead& event, const Present& before);
+  void see_redundant_rings(const RedundantRings& rings, const Present& before);
   void see_totem(const Totem& totem, const Present& before, SteadyTime now);
   void see_pauses(const Totem& totem, const Totem& before);
-  void see_token(const Totem& totem, const Totem& before);
+  void see_token(const Totem& totem, const Totem& before, SteadyTime now);
   void see_unannounced_ring(const Totem& totem, const Totem& before, SteadyTime now);
   void see_retransmits(const Totem& totem, SteadyTime now);
 

@@ -147,6 +147,11 @@ std::optional<std::chrono::microseconds> View::latency_of(LinkId id) const {
                                                                     : std::nullopt;
 }
 
+const RedundantRings& View::redundant_rings() const {
+  static const RedundantRings unknown;
+  return known_.configuration ? state_.present->redundant_rings : unknown;
+}
+
 const Totem* View::totem() const {
   return known_.configuration && state_.present->totem ? &*state_.present->totem : nullptr;
 }

@@ -60,6 +60,8 @@ class View {
   [[nodiscard]] const std::map<LinkId, LinkStatistics>& link_statistics() const;
   // Also empty while the link is not connected.
   [[nodiscard]] std::optional<std::chrono::microseconds> latency_of(LinkId id) const;
+  // Only corosync 2 has them.
+  [[nodiscard]] const RedundantRings& redundant_rings() const;
   [[nodiscard]] const Totem* totem() const;
 
  private:

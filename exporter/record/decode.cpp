@@ -153,6 +153,9 @@ bool is_whole(const Change& change) {
     case mtu_fell:
     case mtu_rose:
       return !change.links.empty() && change.mtu_bytes;
+    case ring_faulty:
+    case ring_recovered:
+      return change.ring.has_value();
     case expected_votes:
       return change.votes.has_value();
     case quorum_regained:
@@ -191,7 +194,8 @@ Happened read_change(const Fields& line, ChangeKind kind, SystemTime at) {
                        .votes = read_step(line, "from_votes", "to_votes"),
                        .mtu_bytes = read_step(line, "from_bytes", "to_bytes"),
                        .times = line.number("times"),
-                       .sent = line.number("sent")},
+                       .sent = line.number("sent"),
+                       .ring = line.number<std::uint32_t>("ring")},
             .more = line.number<std::uint32_t>("more").value_or(0)};
   Change& change = told.change;
   for (const Fields& node : line.list("nodes")) {

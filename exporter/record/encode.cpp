@@ -68,6 +68,7 @@ void put_facts(Line& line, const Happened& happened) {
   put(line, "seconds", change.lasted);
   put(line, "times", change.times);
   put(line, "sent", change.sent);
+  put(line, "ring", change.ring);
   if (change.votes) {
     line["from_votes"] = change.votes->first;
     line["to_votes"] = change.votes->second;

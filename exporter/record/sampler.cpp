@@ -32,6 +32,7 @@ bool is_wrong(const ClusterState& state, SteadyTime now) {
   const auto is_busy = [](const auto& source) { return source.second.interrupted; };
   return (votes != nullptr && votes->present < votes->expected) ||
          (totem != nullptr && totem->network_fault == true) || has_link_down(view) ||
+         std::ranges::any_of(view.redundant_rings(), &RedundantRing::faulty) ||
          std::ranges::any_of(state.nodes.map(), is_missing) ||
          std::ranges::any_of(state.sources, is_busy);
 }

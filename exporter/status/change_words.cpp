@@ -169,6 +169,10 @@ std::string phrase(const Told& told, std::optional<Duration> loss_so_far, bool o
     case ChangeKind::sync_stuck:
       return "a new ring has formed, but its sync has not ended after " + lasted(change, often) +
              ", so the membership shown is old";
+    case ChangeKind::ring_faulty:
+      return "redundant ring " + std::to_string(*change.ring) + " became faulty";
+    case ChangeKind::ring_recovered:
+      return "redundant ring " + std::to_string(*change.ring) + " works again";
     case ChangeKind::reloaded:
       return "corosync reloaded its configuration";
     case ChangeKind::reload_failed:

@@ -47,6 +47,9 @@ Json cluster(const Status& status) {
     object["ring_leader_node_id"] = value(status.ring->leader);
     object["ring_sequence"] = status.ring->sequence;
   }
+  for (const RedundantRing& ring : status.redundant_rings) {
+    object["redundant_rings"].push_back({{"ring", ring.number}, {"faulty", ring.faulty}});
+  }
   add(object, "sync_in_progress", status.syncing);
   if (status.device) {
     object["quorum_device"] = device_object(*status.device);

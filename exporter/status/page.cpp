@@ -629,6 +629,9 @@ Html facts(const Status& status) {
     figure(html, "Quorum provider",
            status.info->provider.empty() ? "none" : status.info->provider.c_str());
   }
+  for (const RedundantRing& ring : status.redundant_rings) {
+    figure(html, "Redundant ring " + std::to_string(ring.number), ring.faulty ? "faulty" : "works");
+  }
   if (const auto& crypto = status.crypto) {
     figure(html, "Encryption", crypto->cipher == "none" ? "not encrypted" : crypto->cipher);
   }

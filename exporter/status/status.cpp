@@ -127,13 +127,14 @@ struct WarningRow {
   std::string_view name;
   std::string_view alert;
 };
-constexpr std::array<WarningRow, 16> warning_table{{
+constexpr std::array<WarningRow, 17> warning_table{{
     {WarningKind::waiting_for_all, "waiting_for_all", "CorosyncWaitingForAll"},
     {WarningKind::sync_in_progress, "sync_in_progress", ""},
     {WarningKind::no_vote_to_spare, "no_vote_to_spare", "CorosyncQuorumAtRisk"},
     {WarningKind::node_missing, "node_missing", "CorosyncMemberMissing"},
     {WarningKind::last_link, "last_link", "CorosyncLastLink"},
     {WarningKind::link_down, "link_down", "CorosyncLinkDown"},
+    {WarningKind::ring_faulty, "ring_faulty", ""},
     {WarningKind::link_mtu_low, "link_mtu_low", "CorosyncLinkMtuLow"},
     {WarningKind::qdevice_not_voting, "qdevice_not_voting", "CorosyncQdeviceNotVoting"},
     {WarningKind::expected_votes_differ, "expected_votes_differ", "CorosyncExpectedVotesDiffer"},
@@ -208,6 +209,17 @@ class Warnings {
       }
       if (node.member == true) {
         add_member(node);
+      }
+    }
+  }
+
+  void add_redundant_rings() {
+    for (const RedundantRing& ring : status_.redundant_rings) {
+      if (ring.faulty) {
+        add({.kind = WarningKind::ring_faulty,
+             .message = "Ring " + std::to_string(ring.number) +
+                        " is faulty, so the cluster has no redundant network; the cause may be at "
+                        "any node"});
       }
     }
   }
@@ -333,6 +345,7 @@ std::vector<Warning> warnings_of(const Status& status, const View& view) {
   warnings.add_sources();
   warnings.add_votes();
   warnings.add_nodes();
+  warnings.add_redundant_rings();
   if (const Totem* const totem = view.totem()) {
     warnings.add_totem(*totem);
   }
@@ -398,6 +411,7 @@ Status status_of(const Snapshot& snapshot, Moment now, std::optional<SteadyTime>
                 .last_verdict = state.quorum.last_verdict,
                 .info = state.info,
                 .local_node = state.local_node,
+                .redundant_rings = view.redundant_rings(),
                 .syncing = view.syncing(),
                 .waiting_for_all = view.waiting_for_all(),
                 .nodes = nodes_of(view),

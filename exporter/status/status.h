@@ -96,6 +96,7 @@ enum class WarningKind {
   node_missing,
   last_link,
   link_down,
+  ring_faulty,
   link_mtu_low,
   qdevice_not_voting,
   expected_votes_differ,
@@ -145,6 +146,7 @@ struct Status {
   std::optional<model::Crypto> crypto{};
   std::optional<model::NodeId> local_node{};
   std::optional<model::RingId> ring{};
+  model::RedundantRings redundant_rings{};
   std::optional<bool> syncing{};
   std::optional<std::size_t> members{};
   std::optional<VotesView> votes{};

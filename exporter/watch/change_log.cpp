@@ -178,6 +178,10 @@ void log_change(const Logger& log, const Change& change, const ClusterState& now
     case ChangeKind::sync_stuck:
       return log.warn("a new ring has formed, but its sync does not end",
                       {{"seconds", in_seconds(*change.lasted)}});
+    case ChangeKind::ring_faulty:
+      return log.warn("a redundant ring is faulty", {{"ring", *change.ring}});
+    case ChangeKind::ring_recovered:
+      return log.info("a redundant ring works again", {{"ring", *change.ring}});
     case ChangeKind::reloaded:
       return log.info("corosync reloaded its configuration");
     case ChangeKind::reload_failed:

@@ -159,6 +159,8 @@ inline std::vector<RecordEntry> entries_of_version_1() {
 inline std::vector<RecordEntry> entries_of_added_kinds() {
   Script script;
   script.tell({.kind = ChangeKind::sync_stuck, .lasted = 5s});
+  script.tell({.kind = ChangeKind::ring_faulty, .ring = 1});
+  script.tell({.kind = ChangeKind::ring_recovered, .ring = 1});
   return script.entries();
 }
 

@@ -178,6 +178,26 @@ TEST_F(SymptomsTest, EachReloadIsAnEvent) {
                                        "Corosync could not apply the new corosync.conf"));
 }
 
+TEST_F(SymptomsTest, CountersThatLagDoNotExplainADepartureAtOnce) {
+  counters.lag = 2s;
+  form_ring(ids({1, 2}), ids({3}));
+  read_totem(1ms);
+  ++counters.token_losses[TotemPhase::operational];
+  read_totem(5s);
+  EXPECT_THAT(sentences(), ::testing::Contains(::testing::HasSubstr("the token was lost")));
+}
+
+TEST_F(SymptomsTest, ARedundantRingThatFailsAndRecoversIsAnEvent) {
+  ConfigurationRead reading = configuration(three_nodes());
+  for (const bool faulty : {false, true, true, false}) {
+    reading.redundant_rings = {{.number = 0}, {.number = 1, .faulty = faulty}};
+    wait(5s);
+    take(reading);
+  }
+  EXPECT_THAT(sentences(),
+              ElementsAre("Redundant ring 1 became faulty", "Redundant ring 1 works again"));
+}
+
 TEST_F(SymptomsTest, AFlapBetweenTwoReadingsIsAnEvent) {
   read_link(true);
   read_link_counters(3, 3);

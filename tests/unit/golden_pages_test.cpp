@@ -79,6 +79,7 @@ INSTANTIATE_TEST_SUITE_P(
     ::testing::Values(GoldenCase{"never_connected", never_connected(), serving()},
                       GoldenCase{"quorate", quorate(), serving()},
                       GoldenCase{"links_and_totem", links_and_totem(), serving_as_configured()},
+                      GoldenCase{"ring_faulty", ring_faulty(), serving()},
                       GoldenCase{"not_quorate", not_quorate(), serving()},
                       GoldenCase{"sync_in_progress", sync_in_progress(), serving(1990ms)},
                       GoldenCase{"no_provider", no_provider(), serving()},

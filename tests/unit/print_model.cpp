@@ -305,7 +305,7 @@ void PrintTo(const Change& change, std::ostream* out) {
        << " lasted " << text(change.lasted) << " source " << text(change.source) << " failure "
        << text(change.failure) << " links " << text(change.links) << " votes " << text(change.votes)
        << " mtu_bytes " << text(change.mtu_bytes) << " times " << text(change.times) << " sent "
-       << text(change.sent);
+       << text(change.sent) << " ring " << text(change.ring);
   if (const auto& signs = change.signs) {
     *out << " links_down " << text(signs->links_down) << " token_lost " << signs->token_lost
          << " consensus_timed_out " << signs->consensus_timed_out;

@@ -168,6 +168,18 @@ inline Story links_and_totem() {
   return read_statistics(story).wait(1s);
 }
 
+// Corosync 2.4 with two rings, of which the second is faulty.
+inline Story ring_faulty() {
+  Story story = Story{}.connect();
+  form(story, ring(1, 8), true, ids({1, 2, 3}));
+  ConfigurationRead reading = configuration(three_nodes());
+  reading.info.transport = "udpu";
+  reading.redundant_rings = {{.number = 0, .faulty = false}, {.number = 1, .faulty = false}};
+  read(story, votes(3, ids({1, 2, 3})), reading).wait(1min);
+  reading.redundant_rings[1].faulty = true;
+  return read(story, votes(3, ids({1, 2, 3})), reading).wait(1s);
+}
+
 inline Story not_quorate() {
   Story story = quorate();
   story.wait(10min);

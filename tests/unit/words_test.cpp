@@ -233,6 +233,8 @@ INSTANTIATE_TEST_SUITE_P(
         ReasonCase{"refused",
                    Story{}.then(ConnectFailed{failure("quorum_trackstart", "CS_ERR_ACCESS")}),
                    "corosync refuses access to the exporter"},
+        ReasonCase{"too_old", Story{}.then(ConnectFailed{failure("cmap_get", "CS_ERR_VERSION")}),
+                   "this corosync is too old for the exporter"},
         ReasonCase{"without_space",
                    Story{}.then(ConnectFailed{failure("cmap_initialize_map", "CS_ERR_NO_SPACE")}),
                    "/dev/shm is full"},
