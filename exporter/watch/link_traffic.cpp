@@ -35,7 +35,7 @@ constexpr std::array<Direction, 2> directions{{
 class TrafficReading {
  public:
   TrafficReading(const LinkTraffic::Read& read, LinkTraffic::Counters last)
-      : read_{read}, is_first_{last.empty()}, counters_{std::move(last)} {}
+      : read_{read}, reads_all_{last.empty()}, counters_{std::move(last)} {}
 
   LinkTraffic::Counters take() && {
     for (const Direction& direction : directions) {
@@ -53,17 +53,19 @@ class TrafficReading {
       return update(kind, way.prefix, "_packets", way.packets);
     };
     const auto bytes = [&](Traffic kind) { return update(kind, way.prefix, "_bytes", way.bytes); };
-    if (packets(Traffic::data) && !is_first_) {
+    if (packets(Traffic::data) && !reads_all_) {
       bytes(Traffic::data);
     }
+    const auto size = probe_size(way);
     for (const Traffic kind : {Traffic::ping, Traffic::pong}) {
-      TrafficCounters& probes = counters_[kind];
-      const std::uint64_t size =
-          probes.*way.packets != 0 ? probes.*way.bytes / probes.*way.packets : 0;
       packets(kind);
-      probes.*way.bytes = probes.*way.packets * size;
+      if (size) {
+        counters_[kind].*way.bytes = counters_[kind].*way.packets * *size;
+      } else {
+        bytes(kind);
+      }
     }
-    const auto total = is_first_ ? std::nullopt : read_(std::string{way.prefix} + "total_bytes");
+    const auto total = reads_all_ ? std::nullopt : read_(std::string{way.prefix} + "total_bytes");
     if (total == sum_of(way.bytes)) {
       return;
     }
@@ -71,13 +73,25 @@ class TrafficReading {
     bytes(Traffic::pmtu);
     if (total != sum_of(way.bytes)) {
       bytes(Traffic::data);
-      bytes(Traffic::ping);
-      bytes(Traffic::pong);
+      if (size) {
+        bytes(Traffic::ping);
+        bytes(Traffic::pong);
+      }
     }
   }
 
+  // Empty unless all pings and pongs so far had the same size. Another cipher changes it.
+  std::optional<std::uint64_t> probe_size(const Direction& way) {
+    const TrafficCounters& pings = counters_[Traffic::ping];
+    const TrafficCounters& pongs = counters_[Traffic::pong];
+    const std::uint64_t size = pings.*way.packets != 0 ? pings.*way.bytes / pings.*way.packets : 0;
+    const bool fits = size != 0 && pings.*way.bytes == pings.*way.packets * size &&
+                      pongs.*way.bytes == pongs.*way.packets * size;
+    return fits ? std::optional{size} : std::nullopt;
+  }
+
   void read_failures(const std::string& total, std::string_view suffix, Counter counter) {
-    if (is_first_ || read_(total) != sum_of(counter)) {
+    if (reads_all_ || read_(total) != sum_of(counter)) {
       for (const auto& [kind, name] : traffics) {
         update(kind, "tx_", suffix, counter);
       }
@@ -89,6 +103,7 @@ class TrafficReading {
     const std::string_view name = traffics.at(static_cast<std::size_t>(kind)).second;
     const auto number = read_(std::string{prefix}.append(name).append(suffix));
     is_whole_ = is_whole_ && number;
+    reads_all_ = reads_all_ || number < counters_[kind].*counter;
     return std::exchange(counters_[kind].*counter, number.value_or(0)) != number;
   }
 
@@ -101,7 +116,7 @@ class TrafficReading {
   }
 
   const LinkTraffic::Read& read_;
-  const bool is_first_;
+  bool reads_all_;  // in the first reading, and after somebody has cleared the counters
   LinkTraffic::Counters counters_;
   bool is_whole_ = true;
 };

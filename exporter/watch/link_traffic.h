@@ -3,7 +3,7 @@
 // has no bulk read. So knet's totals show which counters have moved:
 //
 // - Errors and retries are read only if their total has moved.
-// - All pings have one size, and so have all pongs. Their bytes follow from their number, and
+// - All pings and pongs have one size. Their bytes follow from their number, and
 // probes
 //   of the MTU are rare. If these assumptions do not give exactly the total of bytes, the rest is
 //   read.

@@ -21,12 +21,6 @@ using std::chrono::microseconds;
 using std::chrono::milliseconds;
 
 // The names in corosync's exec/stats.c.
-constexpr std::array<std::pair<Traffic, std::string_view>, 4> traffics{{
-    {Traffic::data, "data"},
-    {Traffic::ping, "ping"},
-    {Traffic::pong, "pong"},
-    {Traffic::pmtu, "pmtu"},
-}};
 constexpr std::array<std::pair<TotemMessage, std::string_view>, 6> messages{{
     {TotemMessage::token, "orf_token"},
     {TotemMessage::multicast, "mcast"},
@@ -59,6 +53,7 @@ std::map<LinkId, LinkStatistics> StatisticsReader::links(std::span<const LinkId>
                                                          std::size_t least, SteadyTime until) {
   std::erase_if(links_,
                 [&](const auto& link) { return !std::ranges::binary_search(ids, link.first); });
+  std::erase_if(traffic_, [&](const auto& link) { return !links_.contains(link.first); });
   const auto begin =
       static_cast<std::size_t>(std::ranges::upper_bound(ids, last_read_) - ids.begin());
   bool has_time = true;
@@ -90,53 +85,40 @@ std::optional<LinkStatistics> StatisticsReader::link(LinkId id) {
   }
   // While a network card cannot send, knet repeats the packet every 12.5 ms. It then holds a lock
   // for which corosync waits at each of these calls. So do not make the others.
-  if (const auto known = links_.find(id);
-      known != links_.end() && current_moment().steady - begin > usual_) {
+  const auto known = links_.find(id);
+  if (known != links_.end() && current_moment().steady - begin > usual_) {
     LinkStatistics link = known->second;
     link.downs = *downs;
     link.ups = *ups;
     return link;
   }
-  LinkStatistics link{.downs = *downs, .ups = *ups, .traffic = traffic(id)};
+  const auto read = [&](const std::string& key) { return cmap_.number(prefix + key); };
+  LinkStatistics link{.downs = *downs, .ups = *ups, .traffic = traffic_[id].refresh(read)};
   // Before the first sample the minimum is 2^32-1 and the rest 0.
-  if (cmap_.number(prefix + "latency_samples").value_or(0) > 0) {
-    link.latency = cmap_.duration<microseconds>(prefix + "latency_ave");
+  const bool had_samples = known != links_.end() && known->second.latency;
+  const auto latency = cmap_.duration<microseconds>(prefix + "latency_ave");
+  if ((had_samples && latency > 0us) || read("latency_samples").value_or(0) > 0) {
+    link.latency = latency;
     link.latency_max = cmap_.duration<microseconds>(prefix + "latency_max");
   }
   return link;
-}
-
-std::map<Traffic, TrafficCounters> StatisticsReader::traffic(LinkId id) {
-  const std::string prefix = link_prefix(id);
-  std::map<Traffic, TrafficCounters> traffic;
-  bool is_whole = true;
-  for (const auto& [kind, name] : traffics) {
-    const auto count = [&, key = name](std::string_view direction, std::string_view what) {
-      const auto number =
-          cmap_.number(prefix + std::string{direction} + std::string{key} + std::string{what});
-      is_whole = is_whole && number;
-      return number.value_or(0);
-    };
-    traffic[kind] = {.receive_bytes = count("rx_", "_bytes"),
-                     .receive_packets = count("rx_", "_packets"),
-                     .transmit_bytes = count("tx_", "_bytes"),
-                     .transmit_packets = count("tx_", "_packets"),
-                     .transmit_errors = count("tx_", "_errors"),
-                     .transmit_retries = count("tx_", "_retries")};
-  }
-  return is_whole ? traffic : std::map<Traffic, TrafficCounters>{};
 }
 
 Totem StatisticsReader::totem() {
   const bool is_v2 = generation_ == Generation::v2;
   const std::string prefix = is_v2 ? "runtime.totem.pg.mrp.srp." : "stats.srp.";
   const std::string ipc_prefix = is_v2 ? "runtime.connections." : "stats.ipcs.global.";
-  Totem totem{.retransmits = cmap_.number(prefix + "mcast_retx"),
-              .consensus_timeouts = cmap_.number(prefix + "consensus_timeouts"),
-              .dropped_messages = cmap_.number(prefix + "rx_msg_dropped"),
-              .token_interval = cmap_.duration<milliseconds>(prefix + "mtt_rx_token"),
-              .token_hold = cmap_.duration<milliseconds>(prefix + "avg_token_workload"),
-              .backlog_messages = cmap_.number(prefix + "avg_backlog_calc"),
+  counters_.refresh([&](std::string_view key) { return cmap_.number(prefix + std::string{key}); });
+  const auto duration = [this](std::string_view key) {
+    const auto count = counters_.at(key);
+    return count ? std::optional{milliseconds{*count}} : std::nullopt;
+  };
+  Totem totem{.retransmits = counters_.at("mcast_retx"),
+              .consensus_timeouts = counters_.at("consensus_timeouts"),
+              .dropped_messages = counters_.at("rx_msg_dropped"),
+              .token_interval = duration("mtt_rx_token"),
+              .token_hold = duration("avg_token_workload"),
+              .backlog_messages = counters_.at("avg_backlog_calc"),
               .pauses = pauses(),
               .ipc_connections = cmap_.number(ipc_prefix + "active"),
               .ipc_closed = cmap_.number(ipc_prefix + "closed")};
@@ -147,16 +129,16 @@ Totem StatisticsReader::totem() {
     totem.token_hold.reset();
     totem.backlog_messages.reset();
   }
-  if (const auto fault = cmap_.number(prefix + "firewall_enabled_or_nic_failure")) {
+  if (const auto fault = counters_.at("firewall_enabled_or_nic_failure")) {
     totem.network_fault = *fault != 0;
   }
   for (const auto& [message, name] : messages) {
-    put(totem.transmitted, message, cmap_.number(prefix + std::string{name} + "_tx"));
-    put(totem.received, message, cmap_.number(prefix + std::string{name} + "_rx"));
+    put(totem.transmitted, message, counters_.at(std::string{name} + "_tx"));
+    put(totem.received, message, counters_.at(std::string{name} + "_rx"));
   }
   for (const auto& [phase, name] : phases) {
-    put(totem.entered, phase, cmap_.number(prefix + std::string{name} + "_entered"));
-    put(totem.token_losses, phase, cmap_.number(prefix + std::string{name} + "_token_lost"));
+    put(totem.entered, phase, counters_.at(std::string{name} + "_entered"));
+    put(totem.token_losses, phase, counters_.at(std::string{name} + "_token_lost"));
   }
   return totem;
 }

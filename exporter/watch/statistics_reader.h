@@ -20,6 +20,8 @@
 #include "watch/call.h"
 #include "watch/cmap_reader.h"
 #include "watch/generation.h"
+#include "watch/link_traffic.h"
+#include "watch/totem_counters.h"
 
 namespace corosync_exporter::watch {
 
@@ -38,10 +40,10 @@ class StatisticsReader {
   }
 
   // The statistics of those links in `ids` that corosync knows. REQUIRES: `ids` is sorted. A link
-  // takes 29 calls, and its counters lose nothing if they are read less often. So the links are
-  // read in turn, until the time `until` but at least `least` of them, and the next call continues
-  // after the last one. The others keep their values. Of a link whose first calls take long, only
-  // `downs` and `ups` are new. Links that have no values yet are always read.
+  // takes 16 to 33 calls, and its counters lose nothing if they are read less often. So the links
+  // are read in turn, until the time `until` but at least `least` of them, and the next call
+  // continues after the last one. The others keep their values. Of a link whose first calls take
+  // long, only `downs` and `ups` are new. Links that have no values yet are always read.
   [[nodiscard]] std::map<model::LinkId, model::LinkStatistics> links(
       std::span<const model::LinkId> ids, std::size_t least, SteadyTime until);
 
@@ -56,8 +58,6 @@ class StatisticsReader {
 
  private:
   [[nodiscard]] std::optional<model::LinkStatistics> link(model::LinkId id);
-  // Empty if a counter is missing: corosync is removing the link.
-  [[nodiscard]] std::map<model::Traffic, model::TrafficCounters> traffic(model::LinkId id);
   [[nodiscard]] const std::vector<model::SchedulingPause>& pauses();
   [[nodiscard]] bool records_pauses();
 
@@ -65,10 +65,12 @@ class StatisticsReader {
   const Generation generation_;
   const std::chrono::milliseconds usual_;
   std::map<model::LinkId, model::LinkStatistics> links_;  // from the last reading
-  model::LinkId last_read_{};                             // node 0 means none
-  std::vector<model::SchedulingPause> pauses_;            // from the last reading
-  std::optional<std::uint64_t> encrypted_packets_{};      // at the previous reading
-  SteadyTime counted_since_{};                            // the first reading with such packets
+  std::map<model::LinkId, LinkTraffic> traffic_;
+  TotemCounters counters_;
+  model::LinkId last_read_{};                         // node 0 means none
+  std::vector<model::SchedulingPause> pauses_;        // from the last reading
+  std::optional<std::uint64_t> encrypted_packets_{};  // at the previous reading
+  SteadyTime counted_since_{};                        // the first reading with such packets
   std::optional<SteadyTime> last_encrypted_{};
 };
 
