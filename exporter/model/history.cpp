@@ -18,6 +18,16 @@ bool is_head(const RecordEntry& entry) {
   return std::holds_alternative<Resets>(entry.what) || std::holds_alternative<Setup>(entry.what);
 }
 
+// A lost token that was read only after the departure that it explains would seem to follow it. The
+// signs of that departure say it in the right order.
+bool is_trouble(const Happened& happened) {
+  const Change& change = happened.told.change;
+  if (change.kind == ChangeKind::token_lost || change.kind == ChangeKind::consensus_timed_out) {
+    return happened.place == Timeline::Place::new_entry;
+  }
+  return change.kind == ChangeKind::departure_observed || weight_of(change.kind) >= Weight::warning;
+}
+
 // The newest entries of both, within the limits of one timeline.
 Timeline::Entries joined(Timeline::Entries entries, const Timeline::Entries& newer) {
   entries.insert(entries.end(), newer.begin(), newer.end());
@@ -45,7 +55,7 @@ std::optional<Told> Replay::take(const RecordEntry& entry) {
       begin_run();
     }
     run_.add(happened->told, happened->place);
-    follow_trouble(happened->told);
+    follow_trouble(*happened);
   } else if (const auto* const resets = std::get_if<Resets>(&entry.what)) {
     count(*resets);
   } else if (const auto* const found = std::get_if<ResetFound>(&entry.what)) {
@@ -108,10 +118,11 @@ void Replay::begin_run() {
 }
 
 // Trouble that ended with the return of quorum did not lead to a later reset.
-void Replay::follow_trouble(const Told& told) {
+void Replay::follow_trouble(const Happened& happened) {
+  const Told& told = happened.told;
   if (told.change.kind == ChangeKind::quorum_regained) {
     trouble_.clear();
-  } else if (weight_of(told.change.kind) >= Weight::warning) {
+  } else if (is_trouble(happened)) {
     // A link that flaps must not displace all else.
     std::erase_if(trouble_, [&](const Told& old) {
       return old.change.kind == told.change.kind && old.change.nodes == told.change.nodes &&

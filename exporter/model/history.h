@@ -65,7 +65,7 @@ class Replay {
   [[nodiscard]] std::optional<Told> end_before(const RecordEntry& entry) const;
   void count(const Resets& resets);
   void begin_run();
-  void follow_trouble(const Told& told);
+  void follow_trouble(const Happened& happened);
 
   std::optional<Last> last_;
   Resets resets_;

@@ -33,7 +33,7 @@ class ResetCardTest(test_status_page.PageCase):
             self.shot(name)
         card = self.browser.text('.reset')
         self.assertRegex(card, r'stopped without a shutdown after [\d: .-]+\. It had been without quorum for [\d.]+ s')
-        for words in (f'node2 and {HOSTILE} left', 'quorum lost', 'token lost'):
+        for words in (f'node2 and {HOSTILE} left', 'quorum lost', 'the token was lost'):
             self.assertIn(words, card)
         self.assertNotIn('fenc', card)
         self.assertIn('Quorum lost', self.browser.text('.timeline'))
