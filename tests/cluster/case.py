@@ -70,8 +70,9 @@ ALL_SOURCES = {
     'corosync_link_ups_total',
     'corosync_link_connected',
 }
-if lab.IS_COROSYNC_2:  # it has no links, and its log has whole seconds
+if lab.IS_COROSYNC_2:  # it has no links
     ALL_SOURCES -= {'corosync_link_ups_total', 'corosync_link_connected'}
+if lab.LOGS_WHOLE_SECONDS:
     LOG_SECONDS += 1
 OF_THE_EXPORTER = ('corosync_exporter_', 'process_')
 

@@ -27,6 +27,7 @@ def _is_corosync_2():
 
 # With `tests/versions --corosync DIR`. Its keys, its log and the output of its tools differ.
 IS_COROSYNC_2 = _is_corosync_2()
+LOGS_WHOLE_SECONDS = IS_COROSYNC_2 or os.environ.get('COROSYNC_LAB_TIMESTAMP') == 'on'
 
 
 class Lab:
@@ -487,7 +488,7 @@ class LogLine:
         if not match:
             return None
         stamp, level, subsystem, words = match.groups()
-        stamp += '' if '.' in stamp else '.5'  # corosync 2 logs whole seconds
+        stamp += '' if '.' in stamp else '.5'  # see LOGS_WHOLE_SECONDS
         # The timestamp has no year. It is this year, except if the test runs over New Year.
         now = datetime.datetime.now()
         moment = datetime.datetime.strptime(f'{now.year} {stamp}', '%Y %b %d %H:%M:%S.%f')
