@@ -185,7 +185,7 @@ function links(builder: dashboard.DashboardBuilder): void {
     .withRow(new dashboard.RowBuilder('Links (knet)'))
     .withPanel(p.timeline({
       title: 'Links to each node',
-      description: 'A link is down if any other node reports it as down. Normal: always connected. With several links, a node stays a member as long as one of them is up. Empty with the transports udp and udpu.',
+      description: 'A link is down if any other node reports it as down. Normal: always connected. With several links, a node stays a member as long as one of them is up. Empty with the transports udp and udpu, and with corosync 2.4: see Redundant rings.',
     }, { width: 16, height: 8 }, p.over(
       ask.by('min', each('corosync_link_connected'), 'node', 'link'), '{{node}}, link {{link}}'))
       .mappings(mapping(words.link)))
@@ -253,6 +253,12 @@ function totem(builder: dashboard.DashboardBuilder): void {
     ask.max(ask.series('corosync_scheduling_pause_last_seconds'), 'instance'),
     `${ask.max(ask.increase('corosync_scheduling_pauses_total', '$__range'), 'instance')} > 0`)
       .noValue('None'))
+    .withPanel(p.timeline({
+      title: 'Redundant rings (corosync 2.4)',
+      description: 'A ring is faulty if any node has marked it so. Normal: both work. None: the cluster has one ring, or corosync 3, which has links instead.',
+    }, { width: 24, height: 5 }, p.over(
+      ask.orOnly(largest('corosync_rrp_ring_faulty', 'ring'), 'ring', 'redundancy', -1), 'ring {{ring}}'))
+      .mappings(mapping(words.ring)))
     .withPanel(p.bars({
       title: 'Token losses and consensus timeouts',
       description: 'Normal: none. After each loss, the nodes form a new ring. Losses although no node has left: the network drops packets, or a node is too slow for the token timeout.',

@@ -196,14 +196,15 @@ export class Questions {
     return this.by('group', this.of(this.series('corosync_config_finding', `severity="${severity}"`)), 'check');
   }
 
-  // Clusters with a link between two members that is down, or with a member that lacks the quorum device's vote.
+  // Clusters with a link between two members that is down, a faulty ring, or a member that lacks the quorum device's vote.
   lessRedundant(): string {
     const member = `${this.series('corosync_node_member')} == 1`;
     const linkDown = `${this.series('corosync_link_connected')} == 0 and ${this.series('corosync_link_enabled')} == 1` +
       ` and on (job, instance, node_id) ${member}`;
     const voteMissing = `${this.series('corosync_qdevice_casting_vote')} == 0` +
       ` and on (job, instance) ${this.series('corosync_qdevice_info')}`;
-    return this.by('group', this.of(`(${linkDown} or ${voteMissing})`));
+    const ringFaulty = `${this.series('corosync_rrp_ring_faulty')} == 1`;
+    return this.by('group', this.of(`(${linkDown} or ${ringFaulty} or ${voteMissing})`));
   }
 
   private exporterUp(...matchers: string[]): string {

@@ -45,6 +45,11 @@ export const words = {
     [1, 'Connected', colours.good],
     [0, 'DOWN', colours.bad],
   ],
+  ring: [
+    [-1, 'None', colours.none],
+    [0, 'Works', colours.good],
+    [1, 'FAULTY', colours.bad],
+  ],
   fault: [
     [0, 'None', colours.good],
     [1, 'FAULT', colours.bad],

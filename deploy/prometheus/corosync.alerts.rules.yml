@@ -970,6 +970,21 @@ groups:
 
   - name: corosync-totem
     rules:
+      # Redundant rings of corosync 2.4, which has no links. All nodes mark the ring, wherever the fault is.
+      - alert: CorosyncRingFaulty
+        expr: |
+          group by (job, cluster, ring) (
+            (corosync_rrp_ring_faulty == 1)
+            * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+          )
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: A redundant ring is faulty, so the cluster depends on the other one.
+          description: "Corosync has marked ring {{ $labels.ring }} of cluster {{ $labels.cluster }} as faulty."
+          runbook_url: http://{{ with query (printf "instance:corosync_cluster:info{cluster=%q} or on () instance:corosync_cluster:info" $labels.cluster) }}{{ . | sortByLabel "instance" | first | label "instance" }}{{ else }}NODE:10056{{ end }}/runbook#corosyncringfaulty
+
       # When a node dies, each of the others loses the token once. Three dead hosts in half an hour have their
       # own alerts. Token losses in the other phases are part of forming a new ring.
       - alert: CorosyncTokenLosses
