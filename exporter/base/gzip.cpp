@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "base/gzip.h"
 
+// libdeflate is faster, but cannot append to a compressed stream, so it would compress the whole
+// page for each answer.
 #define ZLIB_CONST  // its input is const
 #include <zlib.h>
 
