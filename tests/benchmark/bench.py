@@ -2,6 +2,7 @@
 """Shared by the benchmarks: a cluster, processes in its first node, their cost, and tables."""
 
 import contextlib
+import multiprocessing
 import os
 import pathlib
 import re
@@ -9,6 +10,8 @@ import statistics
 import subprocess
 import sys
 import tempfile
+import time
+import traceback
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BUILD = ROOT / 'build' / 'bench'
@@ -22,6 +25,50 @@ from lab import Lab  # noqa: E402
 from waiting import wait_until  # noqa: E402
 
 NODE = 1  # the node that everything runs on
+DISK = '/var/tmp'  # for records; /tmp may be in memory
+
+
+class Failed(Exception):
+    """A measurement is complete, but its result is not acceptable. The argument is its text."""
+
+
+def build():
+    for step in (['--preset', 'bench'], ['--build', '--preset', 'bench']):
+        done = subprocess.run(['cmake', *step], cwd=ROOT, stdout=subprocess.PIPE,
+                              stderr=subprocess.STDOUT, text=True)
+        if done.returncode != 0:
+            sys.exit(f'the build failed:\n{done.stdout}')
+
+
+def side_by_side(actions):
+    """Calls each function in a process of its own. Returns their results; None for one that failed."""
+    def call(action, sender):
+        try:
+            sender.send(action())
+        except Exception:  # pylint: disable=broad-except; the others go on
+            traceback.print_exc()
+
+    def result(receiver):
+        with contextlib.suppress(EOFError):
+            return receiver.recv()
+        return None
+    forking = multiprocessing.get_context('fork')
+    children = []
+    try:
+        for action in actions:
+            receiver, sender = forking.Pipe(duplex=False)
+            with sender:
+                child = forking.Process(target=call, args=(action, sender))
+                child.start()
+            children.append((child, receiver))
+        return [result(receiver) for _, receiver in children]
+    except BaseException:
+        for child, _ in children:
+            child.terminate()
+        raise
+    finally:
+        for child, _ in children:
+            child.join()
 
 
 @contextlib.contextmanager
@@ -54,6 +101,18 @@ def running(command, log=subprocess.DEVNULL):
             process.wait()
 
 
+@contextlib.contextmanager
+def storage(files=None):
+    """The flag for a record in a new directory with these files: {name: text}."""
+    with tempfile.TemporaryDirectory(dir=DISK) as directory:
+        for name, text in (files or {}).items():
+            with open(pathlib.Path(directory, name), 'w') as file:
+                file.write(text)
+                file.flush()
+                os.fsync(file.fileno())
+        yield f'--storage.path={directory}'
+
+
 def exporter_command(made, address, *flags, node=NODE, before=()):
     """The command line of an exporter in a node. `before` is a prefix for the program."""
     return made.command(node, *before, EXPORTER, f'--web.listen-address={address}', '--log.level=warn',
@@ -83,24 +142,9 @@ def wait_for_full_page(made, address, members):
 # --- cost of a process ---
 
 
-def _stat(pid):
-    # Only the name of the command may contain spaces.
-    return pathlib.Path(f'/proc/{pid}/stat').read_text().rpartition(')')[2].split()
-
-
 def own_cpu(pid):
-    """The CPU seconds of the process's present threads, with a resolution of 1 ns."""
-    total = 0
-    for task in pathlib.Path(f'/proc/{pid}/task').iterdir():
-        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
-            total += int((task / 'schedstat').read_text().split()[0])
-    return total * 1e-9
-
-
-def cpu(pid):
-    """The CPU seconds of the process, and of its children that have ended."""
-    children = sum(map(int, _stat(pid)[13:15]))
-    return own_cpu(pid) + children / os.sysconf('SC_CLK_TCK')
+    """The CPU seconds of all threads of the process, without its children."""
+    return time.clock_gettime(~pid << 3 | 2)  # the clock that clock_getcpuclockid(3) returns
 
 
 def status(pid):
@@ -129,17 +173,6 @@ def descriptors(pid):
 
 def threads(pid):
     return int(status(pid)['Threads'])
-
-
-def switches(pid):
-    """The number of times that its threads went to sleep. Each wakeup also wakes a CPU."""
-    total = 0
-    for task in pathlib.Path(f'/proc/{pid}/task').iterdir():
-        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
-            match = re.search(r'^voluntary_ctxt_switches:\s*(\d+)', (task / 'status').read_text(),
-                              re.MULTILINE)
-            total += int(match[1])
-    return total
 
 
 def shm_bytes(made, node=NODE):
@@ -206,6 +239,10 @@ def table(head, rows):
     lines = ['| ' + ' | '.join(head) + ' |', '| ' + ' | '.join(['---'] * len(head)) + ' |']
     lines += ['| ' + ' | '.join(map(figure, row)) + ' |' for row in rows]
     return '\n'.join(lines)
+
+
+def milliseconds(seconds):
+    return f'{figure(seconds * 1e3)} ms'
 
 
 def mebibytes(count):

@@ -10,13 +10,13 @@ from exporter import TRY_SECONDS, Exporter
 from flood import DAWDLERS, HALF_A_HANDSHAKE, Flood
 from namespaces import Client
 
-CROWDS = ((1, 8), (1, 500), (24, 8), (200, 1))  # addresses, and connections of each; the exporter accepts 8
+CROWDS = ((24, 8), (200, 1))  # addresses, and connections of each; the exporter accepts 8
 PAUSE = 0.05
 
 
 def measure(quick):
-    seconds = 1 if quick else 6
-    lines = []
+    seconds = 1 if quick else 5
+    cells = {}
     with bench.cluster(1) as cluster:
         work = cluster.directory.parent
         work.chmod(0o755)
@@ -30,18 +30,14 @@ def measure(quick):
             kinds = {name: how | {'tls': tls} for name, how in DAWDLERS.items()}
             for kind, how in (kinds | (HALF_A_HANDSHAKE if tls else {})).items():
                 bench.note(f'crowds: {scheme}, {kind}')
-                row = [f'{kind}, {scheme}']
-                for crowd in CROWDS:
-                    row.append(_beside(cluster, flags, tls, how, crowd, seconds))
-                lines.append(row)
+                cells[kind, scheme] = [_beside(cluster, flags, tls, how, crowd, seconds) for crowd in CROWDS]
+    schemes = ('HTTP', 'HTTPS')
     return '\n\n'.join([
-        'The exporter serves a page of 256 nodes with two links, 1.5 MB. Each column gives the number of client '
-        'addresses and the connections of each. The clients replace each connection that the exporter closes. '
-        f'Meanwhile, another address scrapes for {seconds} s, on a new connection each time: median and longest '
-        'time, in seconds. With HTTPS, the crowd makes only a few hundred handshakes a second; a faster crowd can '
-        'delay a scrape as long as with HTTP.',
-        bench.table(['', *(f'{count} × {each} connections' for count, each in CROWDS)],
-                    lines)])
+        'Slow clients hold connections (addresses × connections of each), and replace those that are closed. Another '
+        f'address scrapes a cached page of 256 nodes for {seconds} s, on new connections: median and longest, in ms.',
+        bench.table(['', *(f'{scheme}, {count} × {each}' for scheme in schemes for count, each in CROWDS)], [
+            [kind, *(cell for scheme in schemes for cell in cells.get((kind, scheme), [None] * len(CROWDS)))]
+            for kind in DAWDLERS | HALF_A_HANDSHAKE])])
 
 
 def _beside(cluster, flags, tls, how, crowd, seconds):
@@ -64,5 +60,5 @@ def _beside(cluster, flags, tls, how, crowd, seconds):
                 time.sleep(PAUSE)
     finally:
         server.stop()
-    text = f'{statistics.median(times):.3f}, {max(times):.3f}' if times else '–'
+    text = f'{statistics.median(times) * 1e3:.0f}, {max(times) * 1e3:.0f}' if times else '–'
     return text + (f'; {failures} of {failures + len(times)} failed' if failures else '')

@@ -5,6 +5,7 @@ a waiting request yet, its main loop spins at realtime priority."""
 
 import contextlib
 import dataclasses
+import functools
 import statistics
 import subprocess
 import sys
@@ -26,10 +27,6 @@ NODES = 3
 _PORT = 10056
 _ADDRESS = f'127.0.0.1:{_PORT}'
 
-# Corosync is not harmed if its CPU time stays within one of these limits.
-RATIO = 1.1
-SECONDS_A_MINUTE = 0.1
-
 _SCRAPE_SECONDS = 5
 _LOOK_SECONDS = 1.5
 
@@ -37,10 +34,10 @@ _LOOK_SECONDS = 1.5
 _REST_SECONDS = 3
 
 
-class Calm:
-    """No fault; the base class of all conditions. lap() takes `seconds`, and restores its first state."""
+class Condition:
+    """A fault. lap() takes `seconds`, and restores its first state."""
 
-    title = 'calm'
+    title = None
     conf = {}
 
     def __init__(self, cluster):
@@ -56,7 +53,7 @@ class Calm:
         pass
 
 
-class Loss(Calm):
+class Loss(Condition):
     """Flow control: while its own queue is full, corosync reads no requests."""
 
     title = '10 % of the packets to node 2 are lost, with traffic'
@@ -73,10 +70,10 @@ class Loss(Calm):
         self.cluster.lose(self.lossy, 0)
 
 
-class Partition(Calm):
+class Partition(Condition):
     """Two nodes do not hear each other: syncs repeat, and none ends with a ring."""
 
-    title = 'nodes 1 and 3 do not hear each other, 2 hears both'
+    title = 'nodes 1 and 3 do not hear each other'
 
     def begin(self):
         self.cluster.deafen(1, 3)
@@ -85,10 +82,10 @@ class Partition(Calm):
         self.cluster.hear(1, 3)
 
 
-class SilentDevice(Calm):
+class SilentDevice(Condition):
     """Each new ring waits for the device's vote, and corosync reads no requests meanwhile."""
 
-    title = "node 1's quorum device does not vote, and node 3 leaves and joins"
+    title = 'silent quorum device, node 3 leaves and joins'
     conf = {'device': {'votes': 1, 'sync_timeout': 8000}}
 
     # Corosync loses a node that is cut off after 4 s, and finds it again after 2 s; then the sync follows.
@@ -130,7 +127,7 @@ class SilentDevice(Calm):
         return answer
 
 
-class Freezes(Calm):
+class Freezes(Condition):
     """A frozen corosync reads no requests."""
 
     title = 'node 2 frozen for 10 s'
@@ -153,9 +150,8 @@ class Turn:
     request: float = 0.0  # the longest request, in seconds
     stalled: float = 0.0  # the part of it in which the machine stalled
     connection: float = 0.0  # the longest attempt to connect, in seconds
-    requests: float = 0.0  # of each exporter, in a minute
     connections: float = 0.0  # of each exporter, in a minute
-    waited: float = 0.0  # for answers, in seconds a minute; corosync cannot have spun for longer
+    waited: float = 0.0  # for answers, in seconds a minute, by the exporter that waited most
     pages: int = 0
     pages_down: int = 0  # pages with corosync_up 0
     looks: int = 0  # runs of corosync-quorumtool
@@ -163,18 +159,27 @@ class Turn:
     denied: int = 0  # answered looks after which the page had corosync_up 0
 
 
-def measure(quick):
-    parts = []
-    #             lap, lap with looks, turns of each kind
-    for condition, seconds, look_seconds, turns in (
-            (Calm, 30, 10, 3), (Loss, 30, 15, 8), (Partition, 30, 15, 3),
-            (SilentDevice, 30, 30, 2), (Freezes, 40, 20, 2)):
-        if quick:
-            seconds, look_seconds, turns = look_seconds, look_seconds / 2, 1
-        with bench.cluster(NODES, **condition.conf) as cluster:
-            alone, watched = _by_turns(condition(cluster), seconds, look_seconds, turns)
-        parts.append((condition.title, seconds, alone, watched))
-    return _report(parts)
+def loss(quick):
+    seconds, look_seconds, turns = (6, 3, 1) if quick else (20, 6, 6)
+    return _report_loss(seconds, *_on_cluster(Loss, seconds, look_seconds, turns))
+
+
+def faults(quick):
+    """These faults leave the cores idle, so they run side by side."""
+    # {condition: (lap, lap with looks)}
+    laps = {Partition: (10 if quick else 40, 5 if quick else 15), SilentDevice: (30, 30),
+            Freezes: (20 if quick else 40, 20)}
+    results = bench.side_by_side([functools.partial(_on_cluster, condition, *seconds, 1 if quick else 2)
+                                  for condition, seconds in laps.items()])
+    text = _report_faults(dict(zip(laps, results)))
+    if None in results:
+        raise bench.Failed(text)
+    return text
+
+
+def _on_cluster(condition, seconds, look_seconds, turns):
+    with bench.cluster(NODES, **condition.conf) as cluster:
+        return _by_turns(condition(cluster), seconds, look_seconds, turns)
 
 
 def _by_turns(condition, seconds, look_seconds, turns):
@@ -194,7 +199,8 @@ def _turn(condition, is_watched, seconds, look_seconds):
             for node in cluster.nodes:
                 traces[node] = IpcTrace(_new(cluster.directory.parent / f'trace-{node}'))
                 stack.enter_context(bench.running(bench.exporter_command(
-                    cluster, _ADDRESS, node=node, before=traces[node].prefix())))
+                    cluster, _ADDRESS, stack.enter_context(bench.storage()), node=node,
+                    before=traces[node].prefix())))
             for node in cluster.nodes:
                 wait_until(lambda: _has_read_all(cluster, node), 30,
                            f'the exporter of node {node} has read all sources')
@@ -214,17 +220,15 @@ def _turn(condition, is_watched, seconds, look_seconds):
             condition.lap(look_seconds)
         condition.end()
         # Read the traces before the exporters end: a request that still waits counts until now.
-        requests = [wait for trace in traces.values() for wait in trace.requests()]
+        by_node = [trace.requests() for trace in traces.values()]
         connections = [wait for trace in traces.values() for wait in trace.connections()]
-    turn.waited = sum(wait.seconds for wait in requests
-                      if begin <= wait.begin <= end) / minutes / len(cluster.nodes)
+    turn.waited = max((sum(wait.seconds for wait in waits if begin <= wait.begin <= end) / minutes
+                       for waits in by_node), default=0.0)
     turn.connection = longest(connections)
-    for wait in requests:
+    for wait in (wait for waits in by_node for wait in waits):
         if wait.seconds > turn.request:
             turn.request, turn.stalled = wait.seconds, _stalled(stalls, wait)
-    turn.requests, turn.connections = (
-        sum(begin <= wait.begin <= end for wait in waits) / minutes / len(cluster.nodes)
-        for waits in (requests, connections))
+    turn.connections = sum(begin <= wait.begin <= end for wait in connections) / minutes / len(cluster.nodes)
     turn.looks, turn.answered = len(looks), sum(answered for answered, _ in looks)
     turn.denied = sum(answered and up == 0 for answered, up in looks)
     ups = [up for up in (*pages, *(up for _, up in looks)) if up is not None]
@@ -294,48 +298,56 @@ def _meanwhile(cluster, action, interval, is_watched):
 # --- output ---
 
 
-def _report(parts):
-    costs, waits = [], []
-    for title, seconds, alone, watched in parts:
-        for node in alone[0].cpu:
-            costs.append(_cost(f'{title} ({len(alone)} turns of {seconds:g} s)', node,
-                               [turn.cpu[node] for turn in alone],
-                               [turn.cpu[node] for turn in watched]))
-        waits.append([
-            title, statistics.median(turn.requests for turn in watched),
-            statistics.median(turn.connections for turn in watched),
-            statistics.median(turn.waited for turn in watched),
-            max(turn.waited for turn in watched),
-            *max((turn.request, turn.stalled) for turn in watched),
-            max(turn.connection for turn in watched),
-            _of(watched, 'pages_down', 'pages'), _of(alone, 'answered', 'looks'),
-            _of(watched, 'answered', 'looks'), str(sum(turn.denied for turn in watched))])
-    missed = [f'{row[1]} {row[0]}' for row in costs if row[-1] == 'no']
+def _report_loss(seconds, alone, watched):
+    request, stalled_part = max((turn.request, turn.stalled) for turn in watched)
+
+    def each_turn(turns, node):
+        return ', '.join(f'{turn.cpu[node]:.1f}' for turn in turns)
     return '\n\n'.join([
-        f'Real clusters of {NODES} nodes with one link, in turns without exporters and with one on each '
-        f'node, with a scrape every {_SCRAPE_SECONDS} s and default flags. The CPU time of corosync is in '
-        'seconds a minute: the median of the turns, and the highest. "No harm" means that the median is at '
-        f'most {RATIO} times as high, or at most {SECONDS_A_MINUTE} s a minute higher.',
-        bench.table(['', 'node', 'without', 'at most', 'with', 'at most', 'times', 'more',
-                     'no harm'], costs),
-        'The next table has the requests and connections of an exporter in a minute, and the time that it '
-        'waited for all answers, in seconds a minute: the median of the turns, and the highest. Corosync '
-        'cannot have spun because of these requests for longer than that. Then follow the longest request '
-        'until it was answered, refused or cancelled, and the longest attempt to connect, which cannot be '
-        'cancelled, in seconds. Corosync has priority on both cores, so all other processes may stall, '
-        'including the thread that cancels requests. After each turn, a new corosync-quorumtool runs on '
-        f'each node every {_LOOK_SECONDS} s, and has 2 s to get an answer.',
-        bench.table(['', 'requests', 'connections', 'waited', 'at most', 'longest request',
-                     'part of it stalled', 'longest connection', 'pages with corosync_up 0',
-                     'tools answered, without', 'with', 'but corosync_up was 0'], waits),
-        'Harm: ' + ('; '.join(missed) or 'none') + '.'])
+        f'Node {Loss.lossy} loses {Loss.percent} % of its packets, while two nodes send {Loss.messages_a_second} '
+        f'messages a second each. Turns of {seconds} s without exporters alternate with turns with one on each node. '
+        "The table has corosync's CPU time in seconds a minute.",
+        bench.table(['', 'each turn without exporters', 'each turn with exporters', 'medians', 'ratio'], [
+            [f'node {node}', each_turn(alone, node), each_turn(watched, node), *_medians(alone, watched, node)]
+            for node in alone[0].cpu]),
+        'In these turns, the exporter that waited most for answers waited '
+        + ', '.join(f'{turn.waited:.2f}' for turn in watched) + f' s a minute. The longest request took {request:.2f} '
+        f's, of which the machine stalled for {stalled_part:.2f} s. ' + _availability(alone, watched)])
 
 
-def _cost(title, node, alone, watched):
-    without, beside = statistics.median(alone), statistics.median(watched)
-    is_fine = beside <= max(RATIO * without, without + SECONDS_A_MINUTE)
-    return [title, f'node {node}', without, max(alone), beside, max(watched),
-            f'{beside / without:.2f}', f'{beside - without:+.2f}', 'yes' if is_fine else 'no']
+def _report_faults(results):
+    rows, all_alone, all_watched = [], [], []
+    for condition, result in results.items():
+        if not result:
+            rows.append([condition.title, 'the measurement failed', *[None] * 4])
+            continue
+        alone, watched = result
+        all_alone += alone
+        all_watched += watched
+        worst = max(alone[0].cpu, key=lambda node: _median(watched, node) / _median(alone, node))
+        rows.append([condition.title, *_medians(alone, watched, worst),
+                     f'{statistics.median(turn.connections for turn in watched):.0f}',
+                     *(f'{max(getattr(turn, name) for turn in watched):.2f} s' for name in ('request', 'connection'))])
+    return '\n\n'.join([
+        "Corosync's CPU time in seconds a minute without and with exporters, in alternating turns, on the node with "
+        'the highest ratio. ' + _availability(all_alone, all_watched),
+        bench.table(['', 'CPU', 'ratio', 'connections a minute', 'longest request', 'longest connect'], rows)])
+
+
+def _median(turns, node):
+    return statistics.median(turn.cpu[node] for turn in turns)
+
+
+def _medians(alone, watched, node):
+    without, beside = _median(alone, node), _median(watched, node)
+    return f'{without:.2f} → {beside:.2f}', f'{beside / without:.2f}'
+
+
+def _availability(alone, watched):
+    return (f"corosync-quorumtool got {_of(alone, 'answered', 'looks')} answers within 2 s without exporters, and "
+            f"{_of(watched, 'answered', 'looks')} with them. `corosync_up` was 0 on "
+            f"{_of(watched, 'pages_down', 'pages')} pages, {sum(turn.denied for turn in watched)} of them after such "
+            'an answer.')
 
 
 def _of(turns, some, every):

@@ -17,67 +17,40 @@ def said(*words):
     return {name: float(value) for name, value in map(str.split, done.stdout.splitlines())}
 
 
-def callback(quick):
-    events = 200 if quick else 2000
-    figures = said('callback', events)
-    return '\n\n'.join([
-        f'A node leaves or joins {events:,} times, with 4 callbacks each time. The times are from just '
-        'before the first callback until the new state is published, so that a new scrape shows it; and '
-        'until the end of the first scrape that shows it.',
-        bench.table(['µs', 'p50', 'p99', 'longest'], [
-            [title, *(figures[f'{name}.{part}'] for part in ('p50', 'p99', 'max'))]
-            for name, title in (
-                ('unasked.published', 'published, without scrapes'),
-                ('asked.published', 'published, with a scrape every 0.2 ms'),
-                ('asked.shown', 'shown, with a scrape every 0.2 ms'),
-                ('pressed.published', 'published, with scrapes without pauses'),
-                ('pressed.shown', 'shown, with scrapes without pauses'))])])
-
-
 MOST_BEHIND = 100_000  # µs
 
 
-def storm(quick):
-    """Fails if a callback is lost."""
-    callbacks = 10_000 if quick else 100_000
-    figures = said('storm', callbacks)
-    lost = figures['callbacks'] - figures['counted']
-    if lost or figures['changes'] != figures['rings'] or figures['behind'] > MOST_BEHIND:
-        raise SystemExit(
-            f"storm: of {figures['callbacks']:,.0f} callbacks {lost:,.0f} lost, of "
-            f"{figures['rings']:,.0f} changes of quorum {figures['changes']:,.0f} counted, "
-            f"{_milliseconds(figures['behind'])} behind at most")
-    return '\n\n'.join([
-        f'{callbacks:,} callbacks, as fast as a queue of 1,024 accepts them; every fourth changes the '
-        f"verdict. This was {figures['callbacks'] / figures['seconds']:,.0f} callbacks a second.",
-        bench.table(['', ''], [
-            ['callbacks lost', f'{lost:.0f}'],
-            ['changes of quorum counted',
-             f"{figures['changes']:,.0f} of {figures['rings']:,.0f}"],
-            ['longest delay of the state', _milliseconds(figures['behind'])],
-            ["longest delay of the loop's timers", _milliseconds(figures['loop.longest'])]]),
-        bench.table(['a scrape, µs', 'p50', 'p99', 'longest'], [
-            [title, *(figures[f'scrape.{name}.{part}'] for part in ('p50', 'p99', 'max'))]
-            for name, title in (('before', 'before'), ('during', 'during the storm'))])])
+def events(quick):
+    """Fails if a callback of the storm is lost or late."""
+    changes, callbacks = (200, 10_000) if quick else (2000, 100_000)
+    calm, storm = said('callback', changes), said('storm', callbacks)
+    lost = storm['callbacks'] - storm['counted']
+    text = (
+        f'On a fake corosync, a node leaves or joins {changes:,} times. The new state is published after '
+        f"{_milliseconds(calm['unasked.published.p50'])} (p99: {_milliseconds(calm['unasked.published.p99'])}). A "
+        f"client that scrapes every 0.2 ms has it after {_milliseconds(calm['asked.shown.p50'])} (p99: "
+        f"{_milliseconds(calm['asked.shown.p99'])}). In a storm of {callbacks:,} callbacks, "
+        f"{storm['callbacks'] / storm['seconds']:,.0f} a second, {lost:,.0f} were lost, {storm['changes']:,.0f} of "
+        f"{storm['rings']:,.0f} changes of quorum were counted, and the state was at most "
+        f"{_milliseconds(storm['behind'])} behind.")
+    if lost or storm['changes'] != storm['rings'] or storm['behind'] > MOST_BEHIND:
+        raise bench.Failed(text)
+    return text
 
 
 def growth(quick):
-    sizes = [(3, 1), (256, 2)] if quick else [
-        (nodes, links) for links in (1, 2, 8) for nodes in (3, 16, 64, 256)]
     rows = []
-    for nodes, links in sizes:
+    for nodes, links in [(3, 1), (256, 2)] if quick else [(16, 2), (64, 2), (256, 2), (256, 8)]:
         bench.note(f'growth: {nodes} nodes, {links} links')
         figures = said('growth', nodes, links, 10 if quick else 200)
-        rows.append([str(nodes), str(links), f"{figures['series']:,.0f}",
-                     f"{figures['bytes'] / 1024:,.0f} KiB",
-                     *(_milliseconds(figures[name]) for name in (
-                         'event.p50', 'event.p99', 'render.p50', 'render.p99', 'scrape.first.p50',
-                         'scrape.first.p99', 'scrape.next.p50'))])
+        rows.append([f'{nodes}, {links}', f"{figures['series']:,.0f}", f"{figures['bytes'] / 1024:,.0f} KiB",
+                     *(figures[name] / 1000 for name in (
+                         'event.p50', 'scrape.first.p50', 'scrape.first.p99', 'scrape.next.p50'))])
     return '\n\n'.join([
-        'Medians and 99th percentiles. An event lasts from when a node leaves or joins until the new state '
-        'is published. A page is rendered once for each state; further scrapes reuse it.',
-        bench.table(['nodes', 'links', 'lines with a value', 'page', 'event', 'p99', 'rendering',
-                     'p99', 'first scrape after it', 'p99', 'next scrape'], rows)])
+        'On a fake corosync, without gzip; medians in ms. An event lasts from the callback until the new state is '
+        'published.',
+        bench.table(['nodes, links', 'series', 'page', 'event', 'scrape of a new state', 'its p99',
+                     'scrape of the cached page'], rows)])
 
 
 def micro(quick):

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Compares the cost of a scrape in the portable program and in Debian's build. They run in turns in one run, so
-that the ratio is reliable on any machine."""
+"""Compares the cost of a cached page in the portable program and in Debian's build. They run in turns in one run,
+so that the ratio is reliable on any machine."""
 
 import contextlib
 import shutil
@@ -13,9 +13,9 @@ from certificates import Authority
 NODES = 3
 PROGRAMS = {'debian': bench.EXPORTER, 'portable': bench.ROOT / 'build' / 'portable' / 'corosync-exporter'}
 # {title: (scheme, headers)}
-WAYS = {'like Prometheus: compressed, on one connection': ('http', ['Accept-Encoding: gzip']),
-        'plain, each on a new connection': ('http', ['Connection: close']),
-        'like Prometheus, over HTTPS': ('https', ['Accept-Encoding: gzip'])}
+WAYS = {'gzip, kept connection': ('http', ['Accept-Encoding: gzip']),
+        'plain, new connection': ('http', ['Connection: close']),
+        'gzip over HTTPS, kept connection': ('https', ['Accept-Encoding: gzip'])}
 
 
 def measure(quick):
@@ -32,8 +32,7 @@ def measure(quick):
                 costs[way, name].append(_microseconds_of_cpu(cluster, *servers[name, scheme], headers))
         resident = {name: bench.mebibytes(bench.memory(servers[name, 'http'][0])['resident']) for name in PROGRAMS}
     return '\n\n'.join([
-        f'A real cluster of {NODES} nodes, and one client that scrapes without pauses, in turns of 1 s; medians of '
-        f'{rounds} rounds. The ratio is the median of the ratios of each round; it should be at most 1.2.',
+        f'CPU of a request for the cached page, as above; medians of {rounds} rounds of 1 s, and of their ratios.',
         bench.table(['', "Debian's build, CPU in µs", 'portable, CPU in µs', 'ratio'],
                     [_row(way, costs[way, 'debian'], costs[way, 'portable']) for way in WAYS]),
         f"The portable program has {PROGRAMS['portable'].stat().st_size / 1e6:.1f} MB. Its resident memory is "
@@ -57,9 +56,9 @@ def _start(cluster, stack):
 
 
 def _microseconds_of_cpu(cluster, pid, address, headers):
-    before = bench.cpu(pid)
+    before = bench.own_cpu(pid)
     requests = bench.wrk(cluster, address, 1, *headers)['requests']
-    return (bench.cpu(pid) - before) / requests * 1e6
+    return (bench.own_cpu(pid) - before) / requests * 1e6
 
 
 def _row(way, debian, portable):

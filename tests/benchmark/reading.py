@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The CPU time of readings, in the exporter and in corosync, which runs at realtime priority. One run
-measures corosync without an exporter, and with one at its default settings."""
+"""The duration and the CPU time of readings in a large real cluster."""
 
 import re
 import statistics
@@ -10,39 +9,20 @@ import bench
 
 
 def measure(quick):
-    sizes, seconds = ((3,), 11) if quick else ((3, 8, 16), 40)
-    rows = []
-    for nodes in sizes:
-        bench.note(f'reading: {nodes} nodes')
-        rows.append(_measure(nodes, seconds))
-    return '\n\n'.join([
-        f'One node of a real cluster with one link, {seconds} s each, without scrapes, with default flags. '
-        'The CPU time is in percent of a core: of the exporter, of corosync without an exporter, and the '
-        'increase with one.',
-        bench.table(['nodes', 'readings', 'median, ms', 'longest, ms', 'exporter', 'corosync alone',
-                     'more with it'], rows)])
-
-
-def _measure(nodes, seconds):
+    nodes, seconds = (3, 11) if quick else (16, 60)
     with bench.cluster(nodes) as cluster:
-        corosync = cluster.pid(bench.NODE)
-        alone, = _percent(seconds, corosync)
         log = cluster.directory.parent / 'log'
         with log.open('w') as file, bench.running(
                 cluster.command(bench.NODE, bench.EXPORTER, '--log.level=debug'), file) as exporter:
             bench.wait_until(lambda: _readings(log), 30, 'the exporter has read all sources')
-            own, both = _percent(seconds, exporter.pid, corosync)
+            before = bench.own_cpu(exporter.pid)
+            time.sleep(seconds)
+            cpu = (bench.own_cpu(exporter.pid) - before) * 60 / seconds
         # The first reading also connects and reads the nodelist.
-        times = _readings(log)[1:]
-    return [str(nodes), str(len(times)), statistics.median(times), max(times), f'{own:.3f}',
-            f'{alone:.3f}', f'{both - alone:+.3f}']
-
-
-def _percent(seconds, *pids):
-    """The CPU time of each process, in percent of a core."""
-    before = [bench.own_cpu(pid) for pid in pids]
-    time.sleep(seconds)
-    return [(bench.own_cpu(pid) - begin) * 100 / seconds for pid, begin in zip(pids, before)]
+        first, *times = _readings(log)
+    return (f'On one of {nodes} real nodes with one link, the first reading takes {bench.figure(first)} ms. The next '
+            f'{len(times)} take {bench.figure(statistics.median(times))} ms (longest: {bench.figure(max(times))} ms). '
+            f'Without scrapes, the exporter uses {bench.milliseconds(cpu)} of CPU a minute there.')
 
 
 def _readings(log):

@@ -22,6 +22,7 @@ LEAK_TO_NOTICE = 100  # bytes an event
 # malloc's caches for threads count as used memory, and take a long time to fill.
 WITHOUT_CACHES = ('GLIBC_TUNABLES', 'glibc.malloc.tcache_count=0')
 ADDRESS = '127.0.0.1:10056'
+_SHOWN = ('heap in use, bytes', 'RssAnon, KiB', '/dev/shm, KiB', 'descriptors', 'threads')
 
 
 def measure(quick, seconds=None):
@@ -41,18 +42,15 @@ def measure(quick, seconds=None):
                 run.result()
     leaks = [f'{name}: {words}' for name, watch in watches.items() for words in watch.growing()]
     text = '\n\n'.join([
-        '10 scrapes a second, of all pages, without malloc\'s caches for threads. The fake corosync has 2 '
-        'events a second. On the real cluster, nodes are killed and cut off continuously, including the '
-        'local one, and each callback counts as an event. The last column is a linear fit with its '
-        'standard error. A value leaks if it grows significantly, and with each event by more than '
-        f'{LEAK_TO_NOTICE // 2} bytes of heap, {LEAK_TO_NOTICE} of RssAnon if the heap is not '
-        'measured, 0.1 KiB of /dev/shm, or 0.001 descriptors or threads.',
-        *(watch.table(name) for name, watch in watches.items()),
-        'Leaks: ' + ('; '.join(leaks) or 'none') + '.',
-        *(f'On the {name}, the run was too short to judge the memory.'
-          for name, watch in watches.items() if not watch.judges_memory())])
+        f'{seconds:,} s with {SCRAPES_A_SECOND} requests a second. On the real cluster, the record is on, and nodes '
+        'are killed and cut off all the time. Each cell has the value after the warm-up and at the end. Significant '
+        'growth with the events: ' + ('; '.join(leaks) or 'none') + '.' + ''.join(
+            f' On the {name}, the run was too short to judge the memory.'
+            for name, watch in watches.items() if not watch.judges_memory()),
+        bench.table(['', 'events', *_SHOWN],
+                    [[name, *watch.cells()] for name, watch in watches.items()])])
     if leaks:
-        raise SystemExit(text)
+        raise bench.Failed(text)
     return text
 
 
@@ -96,14 +94,11 @@ class Watch:
         self._start = time.monotonic()
         self.rows = []  # [(seconds, events, {figure: value})]
         self.events = 0
-        self.scrapes = 0
         self.heap = None
 
     def look(self):
         memory = bench.memory(self._pid)
-        row = {'RSS, KiB': memory['resident'] / 1024,
-               'of it RssAnon, KiB': memory['anonymous'] / 1024,
-               'of it RssShmem, KiB': memory['shared'] / 1024,
+        row = {'RssAnon, KiB': memory['anonymous'] / 1024,
                'descriptors': bench.descriptors(self._pid), 'threads': bench.threads(self._pid)}
         if self._shm:
             row['/dev/shm, KiB'] = self._shm() / 1024
@@ -138,27 +133,17 @@ class Watch:
         limits = {'heap in use, bytes': LEAK_TO_NOTICE / 2, 'descriptors': 0.001,
                   'threads': 0.001, '/dev/shm, KiB': 0.1}
         if self._is_long() and not self._has_heap():
-            limits['of it RssAnon, KiB'] = LEAK_TO_NOTICE / 1024
+            limits['RssAnon, KiB'] = LEAK_TO_NOTICE / 1024
         for name, (slope, error) in self.slopes().items():
             limit = limits.get(name)
             if limit is not None and slope - 3 * error > 0 and slope > limit:
                 found.append(f'{name}: {slope:.3f} an event')
         return found
 
-    def table(self, title):
-        slopes = self.slopes()
-        first, last = self._warm()[0], self.rows[-1]
-        rows = []
-        for name in last[2]:
-            slope, error = slopes[name]
-            values = [entry[2][name] for entry in self._warm() if name in entry[2]]
-            rows.append([name, *(f'{value:,.0f}' for value in (
-                self.rows[0][2].get(name, math.nan), first[2].get(name, math.nan), last[2][name],
-                max(values))), f'{slope:+.4f} ± {error:.4f}'])
-        return (f'On a {title}, for {last[0]:,.0f} s: {last[1]:,} events and {self.scrapes:,} '
-                'scrapes.\n\n' + bench.table(
-                    ['', 'at first', f'after {first[0]:,.0f} s', 'at the end', 'most since then',
-                     'an event, since then'], rows))
+    def cells(self):
+        first, last = self._warm()[0][2], self.rows[-1][2]
+        return [f'{self.events:,}', *(f'{first.get(name, math.nan):,.0f} → {last[name]:,.0f}' if name in last else None
+                                      for name in _SHOWN)]
 
 
 def _slope(xs, ys):
@@ -208,7 +193,6 @@ def _scrape_for_a_second(watch, get):
     for number in range(SCRAPES_A_SECOND):
         start = time.monotonic()
         get(_PATHS[number % len(_PATHS)])
-        watch.scrapes += 1
         time.sleep(max(0.0, 1 / SCRAPES_A_SECOND - (time.monotonic() - start)))
     watch.look()
 
@@ -226,8 +210,8 @@ for line in sys.stdin:
 
 def on_cluster(seconds, over):
     """Node 3 is repeatedly killed or cut off, and returns. Sometimes, the local corosync is killed."""
-    with bench.cluster() as cluster, bench.running(
-            ['env', '='.join(WITHOUT_CACHES), *bench.exporter_command(cluster, ADDRESS)]) as exporter:
+    with bench.cluster() as cluster, bench.storage() as record, bench.running(
+            ['env', '='.join(WITHOUT_CACHES), *bench.exporter_command(cluster, ADDRESS, record)]) as exporter:
         bench.wait_for_full_page(cluster, ADDRESS, 3)
         scraper = subprocess.Popen(
             cluster.command(bench.NODE, sys.executable, '-c', _SCRAPER, ADDRESS),
@@ -305,6 +289,6 @@ def _long_run(leak):
     watch = Watch(os.getpid())
     for second in range(3600):
         watch.rows.append((second, second, {
-            'of it RssAnon, KiB': 2500 + min(second, Watch.WARM_UP_SECONDS) / 2
+            'RssAnon, KiB': 2500 + min(second, Watch.WARM_UP_SECONDS) / 2
                                   + second % 7 + leak * second / 1024}))
     return watch

@@ -2,7 +2,6 @@
 """The time from SIGTERM to the exporter's end, while clients hold connections."""
 
 import contextlib
-import statistics
 import time
 
 import bench
@@ -14,17 +13,11 @@ CONNECTIONS = 8 * len(SOURCES)  # one for each thread
 SETTLE_SECONDS = 0.2
 
 
-def measure(quick):
-    turns = 1 if quick else 9
-    lines = []
+def seconds(quick):
+    """The time of each end, beside no clients and beside each kind of slow ones."""
     with bench.cluster(1) as cluster:
-        for kind, how in {'none': None, 'silent': {'says': b''}, **DAWDLERS}.items():
-            times = [_stop_beside(cluster, how) for _ in range(turns)]
-            lines.append([kind, f'{statistics.median(times):.3f}', f'{max(times):.3f}'])
-    return '\n\n'.join([
-        f'Seconds from SIGTERM to the end of the process, {turns} times beside each kind of client. The clients hold '
-        f'{CONNECTIONS} connections.',
-        bench.table(['clients', 'median', 'longest'], lines)])
+        return [_stop_beside(cluster, how) for how in (None, {'says': b''}, *DAWDLERS.values())
+                for _ in range(1 if quick else 3)]
 
 
 def _stop_beside(cluster, how):

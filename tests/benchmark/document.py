@@ -1,0 +1,72 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Writes measured sections into a document. One line of the document says when, at which commit and on which machine
+its figures were measured; a section of another commit or machine gets such a line of its own."""
+
+import dataclasses
+import datetime
+import fcntl
+import os
+import pathlib
+import re
+import subprocess
+import textwrap
+
+WIDTH = 130
+UNMEASURED = 'Not measured yet.'
+_OLDER = '**From another run:** '
+_ORIGIN = re.compile(r'^Measured on (\d{4}-\d\d-\d\d) at commit (.+?), on (.+)\.$', re.MULTILINE)
+
+
+@dataclasses.dataclass(frozen=True)
+class Origin:
+    date: str = dataclasses.field(compare=False)
+    commit: str
+    machine: str
+
+    @staticmethod
+    def now(repository):
+        def git(*words):
+            return subprocess.run(['git', *words], cwd=repository, capture_output=True, text=True).stdout.strip()
+        # Ignore documents, because a measurement itself changes one.
+        changed = git('status', '--porcelain', '--', ':!docs', ':!*.md')
+        processor = re.search(r'^model name\s*: (.*)|\Z', pathlib.Path('/proc/cpuinfo').read_text(), re.MULTILINE)[1]
+        return Origin(
+            f'{datetime.datetime.now(datetime.timezone.utc):%Y-%m-%d}',
+            (git('rev-parse', '--short=7', 'HEAD') or 'unknown') + (' with changes' if changed else ''),
+            f"{os.cpu_count()} cores ({processor or 'unknown processor'}) with Linux "
+            + '.'.join(os.uname().release.split('.')[:2]))
+
+    def __str__(self):
+        return f'Measured on {self.date} at commit {self.commit}, on {self.machine}.'
+
+
+def section(title, text):
+    """`text` has paragraphs and tables, with empty lines between them."""
+    blocks = [block if block.startswith('|') else textwrap.fill(block, WIDTH, break_on_hyphens=False)
+              for block in text.split('\n\n')]
+    return '\n\n'.join([f'## {title}', *blocks]) + '\n'
+
+
+def update(path, measured, origin, title, text):
+    """Replaces the section `title`, one of the titles in `measured`. Several processes may do that at once."""
+    with open(path, 'r+') as file:
+        fcntl.flock(file, fcntl.LOCK_EX)
+        new = _updated(file.read(), measured, origin, title, text)
+        file.seek(0)
+        file.write(new)
+        file.truncate()
+
+
+def _updated(document, measured, origin, title, text):
+    head, *rest = re.split(r'^## (.*)\n', document, flags=re.MULTILINE)
+    bodies = {name: body.strip() for name, body in zip(rest[::2], rest[1::2])}
+    line = _ORIGIN.search(head)
+    if not line or title not in bodies:
+        raise ValueError(f'the document needs a line "{origin}" before its first section, and a section "{title}"')
+    if (before := Origin(*line.groups())) != origin:
+        head = head.replace(line[0], str(origin))
+        for name in bodies.keys() & measured:
+            if not bodies[name].startswith((_OLDER, UNMEASURED)):
+                bodies[name] = f'{_OLDER}{before}\n\n{bodies[name]}'
+    return head + '\n'.join(section(title, text) if name == title else f'## {name}\n\n{body}\n'
+                            for name, body in bodies.items())

@@ -1,0 +1,147 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What the record costs in calm and at the start, and how soon a change is on the disk."""
+
+import contextlib
+import dataclasses
+import datetime
+import os
+import pathlib
+import re
+import signal
+import statistics
+import subprocess
+import time
+
+import bench
+import namespaces
+from bench import figure
+
+PLAIN, STORING, TRACED = 10056, 10057, 10058
+NODES = 3
+SAMPLE = bench.ROOT / 'tests' / 'record' / 'version-1' / 'record-00000001.jsonl'
+OF_SAMPLE = 'Broken pipe'  # on the page only if it shows entries of the sample
+FILES, FILE_BYTES = 60, 64 * 1024  # record::Limits
+
+
+def measure(quick):
+    seconds, stops, starts = (6, 1, 2) if quick else (240, 4, 9)
+    with bench.cluster(NODES) as cluster:
+        trace = cluster.directory.parent / 'trace'
+        with _traced(cluster, trace):
+            bench.note('record: calm')
+            calm = _calm(cluster, trace, seconds)
+            bench.note('record: changes')
+            since = time.time()
+            for _ in range(stops):
+                for members, action in ((NODES - 1, cluster.stop), (NODES, cluster.start)):
+                    action(NODES)
+                    bench.wait_for_full_page(cluster, f'127.0.0.1:{TRACED}', members)
+                    time.sleep(1)
+        delays = _sync_delays([call for call in _calls(trace) if call.begin > since])
+        if len(delays) < 2 * stops:
+            raise RuntimeError(f'{len(delays)} of {2 * stops} changes were synced')
+        bench.note('record: starts')
+        plain = [_start(cluster, '<main') for _ in range(starts)]
+        full = [_start_with_full_record(cluster) for _ in range(starts)]
+    file_system = subprocess.run(['findmnt', '--noheadings', '--output=FSTYPE', '--target', bench.DISK],
+                                 capture_output=True, text=True).stdout.strip()
+    return '\n\n'.join([
+        f'[The record](record.md) is on {file_system}. Exporters with and without it ran on one node for {seconds} s; '
+        'strace timed the syncs of a third.',
+        bench.table(['', 'with the record'], [
+            ['a calm minute: syncs; bytes', f"{calm['syncs']:.1f}; {calm['bytes']:.0f}"],
+            ["a calm minute: CPU of the record's thread; difference between the two exporters",
+             f"{calm['thread']:.2f} ms; {calm['more']:+.2f} ms"],
+            [f'from the callback to the end of the sync, in {len(delays)} changes of membership: median; longest',
+             f'{figure(statistics.median(delays))} ms; {figure(max(delays))} ms'],
+            [f'{starts} starts with a full record in the page cache, until the page shows it: median; longest',
+             f"{bench.median(full, 'took'):.0f} ms; {max(start['took'] for start in full):.0f} ms"],
+            ['more memory (RssAnon) after such a start than without a record',
+             bench.mebibytes(bench.median(full, 'memory') - bench.median(plain, 'memory'))]])])
+
+
+@contextlib.contextmanager
+def _exporter(cluster, port, *flags, before=()):
+    with bench.running(bench.exporter_command(cluster, f'127.0.0.1:{port}', *flags, before=before)) as process:
+        bench.wait_for_full_page(cluster, f'127.0.0.1:{port}', NODES)
+        yield process
+
+
+@contextlib.contextmanager
+def _traced(cluster, trace):
+    strace = ('strace', '--follow-forks', '--seccomp-bpf', '--trace=pwrite64,fsync,fdatasync', '--signal=none',
+              '--quiet=all', '-ttt', '-T', '--string-limit=65536', f'--output={trace}')
+    with bench.storage() as flag, _exporter(cluster, TRACED, flag, before=strace) as tracer:
+        try:
+            yield
+        finally:  # strace ignores SIGTERM, and ends with its child
+            for child in pathlib.Path(f'/proc/{tracer.pid}/task/{tracer.pid}/children').read_text().split():
+                os.kill(int(child), signal.SIGTERM)
+
+
+@dataclasses.dataclass(frozen=True)
+class Call:
+    begin: float  # Unix time
+    end: float
+    is_sync: bool  # or a write
+    arguments: str
+    result: int
+
+
+def _calls(trace):
+    return [Call(float(begin), float(begin) + float(took), name != 'pwrite64', arguments, int(result))
+            for begin, name, arguments, result, took
+            in re.findall(r'^\d+ +([\d.]+) (\w+)\((.*)\) += (\d+) <([\d.]+)>$', trace.read_text(), re.MULTILINE)]
+
+
+def _calm(cluster, trace, seconds):
+    """The cost of a minute; CPU times are in milliseconds."""
+    with bench.storage() as flag, _exporter(cluster, PLAIN) as plain, _exporter(cluster, STORING, flag) as storing:
+        time.sleep(min(seconds, 10))
+        writer, = [task for task in pathlib.Path(f'/proc/{storing.pid}/task').iterdir()
+                   if int(re.search(r'^write_bytes: (\d+)', (task / 'io').read_text(), re.MULTILINE)[1])]
+
+        def now():
+            calls = _calls(trace)
+            return {'syncs': sum(call.is_sync for call in calls),
+                    'bytes': sum(call.result for call in calls if not call.is_sync),
+                    'more': (bench.own_cpu(storing.pid) - bench.own_cpu(plain.pid)) * 1e3,
+                    'thread': int((writer / 'schedstat').read_text().split()[0]) * 1e-6}
+        before = now()
+        time.sleep(seconds)
+        return {name: (value - before[name]) * 60 / seconds for name, value in now().items()}
+
+
+def _sync_delays(calls):
+    """For each change of membership, the milliseconds from its time to the end of the sync after its write."""
+    delays, written = [], []
+    for call in calls:
+        if call.is_sync:
+            delays += [(call.end - datetime.datetime.fromisoformat(at).timestamp()) * 1e3 for at in written]
+            written = []
+        else:
+            written += re.findall(r'"at":"([^"]+)","kind":"nodes_(?:left|joined)"', call.arguments.replace('\\"', '"'))
+    return delays
+
+
+def _start_with_full_record(cluster):
+    lines = SAMPLE.read_text()
+    with bench.storage({f'record-{number:08}.jsonl': lines * (FILE_BYTES // len(lines))
+                        for number in range(1, FILES + 1)}) as flag:
+        return _start(cluster, OF_SAMPLE, flag)
+
+
+def _start(cluster, wanted, *flags):
+    """The milliseconds until the page has these words, and the anonymous memory with a complete page."""
+    begun = time.monotonic()
+    with bench.running(bench.exporter_command(cluster, f'127.0.0.1:{STORING}', *flags)) as process:
+        while True:
+            with contextlib.suppress(ConnectionRefusedError):
+                if wanted in namespaces.request(cluster.holder(bench.NODE), STORING, '/').body:
+                    break
+            if time.monotonic() - begun > 30:
+                raise RuntimeError(f'the page lacks {wanted}')
+            time.sleep(0.005)
+        took = time.monotonic() - begun
+        bench.wait_for_full_page(cluster, f'127.0.0.1:{STORING}', NODES)
+        return {'took': took * 1e3, 'memory': bench.memory(process.pid)['anonymous']}
