@@ -203,6 +203,8 @@ class LinksTest(health.HealthCase):
         self.lab.reload(self.lab.conf())
         for node_id in '23':
             self.wait_for_link(exporter, 1, node_id=node_id, link='1')
+        wait_until(lambda: len(exporter.page().series('corosync_link_mtu_bytes')) == 4, case.READ_SECONDS,
+                   'knet has measured the new links')
         page = self.assert_health_agrees(exporter)
         for family in self.health_of(page, 'corosync_link_'):
             self.assertEqual({dict(key)['link'] for key in page.series(family)}, {'0', '1'}, family)
