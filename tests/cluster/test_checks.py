@@ -5,7 +5,7 @@ the configurations of the vendors' tools, and reloads."""
 
 import case
 import lone_corosync
-from lab import Status, corosync_conf
+from lab import IS_COROSYNC_2, Status, corosync_conf
 from lone_corosync import findings
 from waiting import wait_until
 
@@ -102,6 +102,8 @@ class Vendors(LoneCase):
                 self.assertIn(found, (advice, advice | {'not_encrypted': 'info'}))
 
     def test_pvecm(self):
+        if IS_COROSYNC_2:
+            self.skipTest('Proxmox VE has corosync 3')
         totem = DEFAULTS | {'secauth': 'on', 'config_version': 2, 'ip_version': 'ipv4-6', 'link_mode': 'passive'}
         self.assert_no_warning(totem, WATCHDOG, two_node=False)
         self.assert_no_warning(totem | {'token_coefficient': 125}, WATCHDOG, two_node=False)
@@ -157,10 +159,13 @@ class Reloads(case.ClusterCase):
         self.assert_finds(exporter, {'two_node_with_more_nodes': 'warning'})
 
     def test_a_rejected_reload_raises_no_false_finding(self):
-        # Corosync removes the keys of the second link before it rejects the token timeout.
+        if IS_COROSYNC_2:
+            self.skipTest('corosync 2 rejects no value of a reload')
+        # Corosync removes the keys of the second link before it rejects the consensus timeout, which is less
+        # than the join timeout.
         exporter = self.start()
         file = self.lab.etc(1) / 'corosync.conf'
-        file.write_text(conf(3, links=1, totem={'token': 1, 'token_coefficient': 0}))
+        file.write_text(conf(3, links=1, totem={'join': 500, 'consensus': 400}))
         self.lab.run(1, 'corosync-cfgtool', '-R')
         self.assertNotIn('nodelist.node.0.ring1_addr', self.lab.cmap(1))
         wait_until(lambda: not exporter.status()['configuration']['complete'], case.POLL_SECONDS, 'it has noticed')
