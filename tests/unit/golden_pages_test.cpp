@@ -8,12 +8,12 @@
 #include <ostream>
 #include <string>
 
-#include "checks/configured.h"
 #include "exposition/process.h"
 #include "exposition/renderer.h"
 #include "golden.h"
 #include "print_model.h"
 #include "stories.h"
+#include "stories_configured.h"
 
 namespace corosync_exporter::exposition {
 

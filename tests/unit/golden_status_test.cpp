@@ -17,12 +17,12 @@
 #include <utility>
 #include <vector>
 
-#include "checks/configured.h"
 #include "golden.h"
 #include "print_model.h"
 #include "status/json.h"
 #include "status/page.h"
 #include "stories.h"
+#include "stories_configured.h"
 
 namespace corosync_exporter::status {
 

@@ -6,10 +6,10 @@
 #include <memory>
 #include <string>
 
-#include "checks/configured.h"
 #include "golden.h"
 #include "status/configuration_card.h"
 #include "status/json.h"
+#include "stories_configured.h"
 
 namespace corosync_exporter::status {
 namespace {

@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "checks/configured.h"
 #include "checks/review.h"
+#include "stories_configured.h"
 
 namespace corosync_exporter::checks {
 namespace {
