@@ -129,12 +129,12 @@ struct WarningRow {
 };
 constexpr std::array<WarningRow, 17> warning_table{{
     {WarningKind::waiting_for_all, "waiting_for_all", "CorosyncWaitingForAll"},
-    {WarningKind::sync_in_progress, "sync_in_progress", ""},
+    {WarningKind::sync_in_progress, "sync_in_progress", "CorosyncSyncStuck"},
     {WarningKind::no_vote_to_spare, "no_vote_to_spare", "CorosyncQuorumAtRisk"},
     {WarningKind::node_missing, "node_missing", "CorosyncMemberMissing"},
     {WarningKind::last_link, "last_link", "CorosyncLastLink"},
     {WarningKind::link_down, "link_down", "CorosyncLinkDown"},
-    {WarningKind::ring_faulty, "ring_faulty", ""},
+    {WarningKind::ring_faulty, "ring_faulty", "CorosyncRingFaulty"},
     {WarningKind::link_mtu_low, "link_mtu_low", "CorosyncLinkMtuLow"},
     {WarningKind::qdevice_not_voting, "qdevice_not_voting", "CorosyncQdeviceNotVoting"},
     {WarningKind::expected_votes_differ, "expected_votes_differ", "CorosyncExpectedVotesDiffer"},
