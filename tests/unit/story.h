@@ -21,6 +21,7 @@
 
 #include "model/apply.h"
 #include "model/cluster_state.h"
+#include "model/record_entry.h"  // before `lost` below, or g++ takes its enumerator for a shadow
 #include "model/timeline.h"
 #include "watch/occasion.h"
 
