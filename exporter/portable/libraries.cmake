@@ -21,6 +21,8 @@ add_portable_library(PkgConfig::YAML ${archives}/libyaml.a)
 add_portable_library(ZLIB::ZLIB ${archives}/libz.a)
 add_portable_library(fmt::fmt-header-only)
 target_compile_definitions(fmt::fmt-header-only INTERFACE FMT_HEADER_ONLY=1)
+# gcc 14 wrongly assumes that a buffer in fmt 9's bigint can have no capacity. The other builds keep these warnings.
+target_compile_options(fmt::fmt-header-only INTERFACE -Wno-array-bounds -Wno-stringop-overflow)
 add_portable_library(nlohmann_json::nlohmann_json)
 foreach(name IN ITEMS VOTEQUORUM CMAP CFG COROSYNC_COMMON QB XCRYPT)
   add_portable_library(PkgConfig::${name})
