@@ -27,7 +27,7 @@ bool is_wrong(const ClusterState& state, SteadyTime now) {
   const Votes* const votes = view.votes();
   const Totem* const totem = view.totem();
   const auto is_missing = [&](const auto& node) {
-    return node.second.configured && view.member(node.first) == false;
+    return node.second.configured && !view.member(node.first).value_or(true);
   };
   const auto is_busy = [](const auto& source) { return source.second.interrupted; };
   return (votes != nullptr && votes->present < votes->expected) ||

@@ -2,6 +2,7 @@
 #include "watch/link_traffic.h"
 
 #include <array>
+#include <limits>
 #include <string_view>
 #include <utility>
 
@@ -65,7 +66,9 @@ class TrafficReading {
         bytes(kind);
       }
     }
-    const auto total = reads_all_ ? std::nullopt : read_(std::string{way.prefix} + "total_bytes");
+    constexpr auto never = std::numeric_limits<std::uint64_t>::max();
+    const std::uint64_t total =
+        reads_all_ ? never : read_(std::string{way.prefix} + "total_bytes").value_or(never);
     if (total == sum_of(way.bytes)) {
       return;
     }
