@@ -110,6 +110,7 @@ install(DIRECTORY deploy/grafana DESTINATION ${doc}/deploy)
 function(install_link file target)
   install(CODE "file(CREATE_LINK ${target} \$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/${file} SYMBOLIC)")
 endfunction()
+install_link(${doc}/deploy/may-stop ../../../../bin/corosync-exporter-may-stop)
 install_link(${doc}/deploy/status.schema.json ../../../${package}/status.schema.json)
 install_link(${doc}/deploy/prometheus/targets ../../../../${package}/prometheus/targets)
 
