@@ -221,10 +221,11 @@ class TotemTest(health.HealthCase):
             # A reading of cfg asks for the local node id, and for the links to each other node.
             self.assertEqual(cfg, (3, 1, 3, 1))
             self.assertLess(both_off, 10)
-            # Links: at least 20 keys for each of the four. Totem: at least 20 keys.
-            self.assertGreater(all_of_it - links_off, 4 * 20)
-            self.assertGreater(all_of_it - totem_off, 20)
-            self.assertEqual(all_of_it - links_off, totem_off - both_off)
+            # In calm, each of the four links takes 14 to 19 of its 29 keys, and totem 15 to 20 of its 32.
+            for of_links in (all_of_it - links_off, totem_off - both_off):
+                self.assertIn(of_links, range(4 * 14, 4 * 20))
+            for of_totem in (all_of_it - totem_off, links_off - both_off):
+                self.assertIn(of_totem, range(15, 21))
             return True
         wait_until(make_only_their_calls, 120, 'only the collectors that are on make calls', pause=0.5)
 

@@ -84,8 +84,9 @@ TEST_F(EndpointsTest, HaveTheseRoutes) {
   for (const web::Route& route : endpoints(options_, data_, renderer_)) {
     paths.insert(route.path);
   }
-  EXPECT_EQ(paths, (std::set<std::string>{"/", "/-/healthy", "/-/ready", "/api/v1/may-stop",
-                                          "/api/v1/status", "/metrics", "/runbook"}));
+  EXPECT_EQ(paths,
+            (std::set<std::string>{"/", "/-/healthy", "/-/ready", "/api/v1/may-stop",
+                                   "/api/v1/report", "/api/v1/status", "/metrics", "/runbook"}));
 }
 
 TEST_F(EndpointsTest, MetricsCannotReplaceAnotherPage) {
