@@ -72,7 +72,7 @@ class ResetTest(RecordCase):
         lost = self.wait_for(before, 'corosync_quorate', 0).value('corosync_quorum_last_change_timestamp_seconds')
         time.sleep(max(0.0, lost + 0.5 - time.time()))
         # On a busy disk it may take longer; tests/benchmark measures it.
-        wait_until(lambda: before.page().value('corosync_exporter_storage_unsynced_seconds') <= time.time() - lost - 0.1,
+        wait_until(lambda: time.time() - before.page().value('corosync_exporter_storage_unsynced_seconds') > lost + 0.1,
                    RETRY_SECONDS, 'the loss is synced')
         unsynced = self.machine.outside(self.machine.path / 'unsynced')
         unsynced.write_text('this is lost')
