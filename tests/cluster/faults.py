@@ -196,10 +196,7 @@ def _install_a_quorum_device(cluster):
     cluster.device = qdevice.Qdevice(cluster.lab, cluster.work)
     cluster.cleanup.callback(cluster.device.stop)
     cluster.device.start_arbiter()
-    for node in cluster.lab.nodes:
-        cluster.device.start(node)
-    wait_until(lambda: cluster.device.casting() == {1, 2}, qdevice.VOTE_SECONDS,
-               'the device votes on each node')
+    cluster.device.start_voting()
 
 
 def _kill_the_quorum_devices_server(cluster):

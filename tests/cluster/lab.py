@@ -149,6 +149,10 @@ class Lab:
 
     def mend(self):
         """Undoes all faults, and waits until every node sees all others."""
+        self.undo_faults()
+        self._wait_until_whole()
+
+    def undo_faults(self):
         for node in list(self._frozen):
             self.thaw(node)
         for node in list(self._cut):
@@ -161,7 +165,6 @@ class Lab:
             self.start(node)
         if self._restore_conf:
             self._restore_conf(self.conf())
-        self._wait_until_whole()
 
     def _wait_until_whole(self):
         for node in self.nodes:

@@ -3,6 +3,8 @@
 
 import subprocess
 
+from waiting import wait_until
+
 TOOLS = ('corosync-qnetd', 'corosync-qdevice')
 
 ARBITER = '10.77.0.100'
@@ -42,6 +44,18 @@ class Qdevice:
         self._start(f'device {node}', self._lab.command(
             node, 'sh', '-c', 'mkdir -p /run/corosync-qdevice && exec corosync-qdevice -f'))
 
+    def start_voting(self, seconds=VOTE_SECONDS):
+        """Starts the devices, and waits until each votes. REQUIRES: each corosync answers.
+
+        As its unit does, this starts a device again when it ends. That of a corosync that has stopped lives on for
+        up to 2 s, and a new one exits if corosync refuses a request during a sync.
+        """
+        def all_vote():
+            for node in self._lab.nodes:
+                self.start(node)
+            return self.casting() == set(self._lab.nodes)
+        wait_until(all_vote, seconds, 'the device votes on each node')
+
     def leave(self, node):
         """Stops the device's daemon cleanly, so that it unregisters from votequorum."""
         daemon = self._daemons[f'device {node}']
@@ -60,7 +74,7 @@ class Qdevice:
         return {node for node, said in self._lab.status(1).device if 'V' in said}
 
     def _start(self, name, command):
-        """Starts a daemon if it does not run. A device ends with its node's corosync."""
+        """Starts a daemon if it does not run."""
         if name in self._daemons and self._daemons[name].poll() is None:
             return
         with open(self._work / f'{name.replace(" ", "-")}.log', 'ab') as log:

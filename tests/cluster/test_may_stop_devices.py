@@ -5,6 +5,7 @@
 import subprocess
 
 import case
+import lab
 import qdevice
 from maintenance import MaintenanceCase, address_of
 from waiting import wait_until
@@ -27,21 +28,14 @@ class DeviceCase(MaintenanceCase):
     def setUp(self):
         self.start_daemons()  # with wait_for_all, the cluster is not whole before the device votes
         super().setUp()
-        self.wait_for_votes()
         self.start_exporters()
 
     def start_daemons(self):
         self.device.start_arbiter(self.QNETD_NODE)
+        self.lab.undo_faults()
         for node in self.lab.nodes:
-            if not self.lab.runs(node):
-                self.lab.heal(node)
-                self.lab.start(node)
             wait_until(lambda: self.lab.answers(node), case.NOTICE_SECONDS, f'corosync runs on node {node}')
-            self.device.start(node)
-
-    def wait_for_votes(self):
-        wait_until(lambda: self.device.casting() == set(self.lab.nodes), qdevice.VOTE_SECONDS,
-                   'the device votes on each node')
+        self.device.start_voting(lab.SETTLE_SECONDS)  # the ring must form first
 
     def assert_yes_comes_true(self, node, remaining, stop):
         for asked in (node, *remaining):
@@ -77,7 +71,6 @@ class FfsplitTest(DeviceCase):
     def test_one_of_two_may_stop_and_return(self):
         self.assert_yes_comes_true(1, [2], self.lab.stop)
         self.start_daemons()
-        self.wait_for_votes()
         self.assertEqual(self.exporters[2].page().value('corosync_quorum_losses_total'), 0)
 
     def test_one_of_two_may_lose_power(self):

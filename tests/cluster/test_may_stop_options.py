@@ -7,7 +7,6 @@ import struct
 import case
 import qdevice
 from foretold import Foretold
-from waiting import wait_until
 
 WINDOW_SECONDS = 1
 
@@ -129,10 +128,7 @@ class WithAQuorumDevice(case.ClusterCase):
 
     def setUp(self):
         super().setUp()
-        for node in self.lab.nodes:
-            self.device.start(node)
-        wait_until(lambda: self.device.casting() == set(self.lab.nodes), qdevice.VOTE_SECONDS,
-                   'the device votes on each node')
+        self.device.start_voting()
 
 
 class ADeviceForOneHalfTest(Foretold, WithAQuorumDevice):

@@ -9,7 +9,6 @@ import json
 
 import case
 from qdevice import CONF, SYNC_TIMEOUT_SECONDS, TOOLS, VOTE_SECONDS, Qdevice
-from waiting import wait_until
 
 OFTEN = '--corosync.poll-interval=1s'
 
@@ -37,9 +36,7 @@ class QdeviceTest(case.ClusterCase):
     def setUp(self):
         super().setUp()
         self.device.start_arbiter()
-        for node in self.lab.nodes:
-            self.device.start(node)
-        wait_until(lambda: self.device.casting() == {1, 2}, VOTE_SECONDS, 'the device votes on each node')
+        self.device.start_voting()
 
     def test_a_device_that_votes_is_shown_on_each_node(self):
         for node in self.lab.nodes:
