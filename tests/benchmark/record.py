@@ -19,8 +19,10 @@ from bench import figure
 PLAIN, STORING, TRACED = 10056, 10057, 10058
 NODES = 3
 SAMPLE = bench.ROOT / 'tests' / 'record' / 'version-1' / 'record-00000001.jsonl'
+OF_ANY_PAGE = '<main'
 OF_SAMPLE = 'Broken pipe'  # on the page only if it shows entries of the sample
 FILES, FILE_BYTES = 60, 64 * 1024  # record::Limits
+WARMING_REQUESTS = 200  # each HTTP thread takes memory at its first page, with or without a record
 
 
 def measure(quick):
@@ -41,7 +43,7 @@ def measure(quick):
         if len(delays) < 2 * stops:
             raise RuntimeError(f'{len(delays)} of {2 * stops} changes were synced')
         bench.note('record: starts')
-        plain = [_start(cluster, '<main') for _ in range(starts)]
+        plain = [_start(cluster, OF_ANY_PAGE) for _ in range(starts)]
         full = [_start_with_full_record(cluster) for _ in range(starts)]
     file_system = subprocess.run(['findmnt', '--noheadings', '--output=FSTYPE', '--target', bench.DISK],
                                  capture_output=True, text=True).stdout.strip()
@@ -54,10 +56,15 @@ def measure(quick):
              f"{calm['thread']:.2f} ms; {calm['more']:+.2f} ms"],
             [f'from the callback to the end of the sync, in {len(delays)} changes of membership: median; longest',
              f'{figure(statistics.median(delays))} ms; {figure(max(delays))} ms'],
-            [f'{starts} starts with a full record in the page cache, until the page shows it: median; longest',
-             f"{bench.median(full, 'took'):.0f} ms; {max(start['took'] for start in full):.0f} ms"],
-            ['more memory (RssAnon) after such a start than without a record',
+            [f'{starts} starts with a full record in the page cache, until the first page: median; longest',
+             _median_and_longest(full, 'answered')],
+            ['the same, until the page shows the earlier events', _median_and_longest(full, 'shown')],
+            [f'more memory (RssAnon) after such a start and {WARMING_REQUESTS} pages than without a record',
              bench.mebibytes(bench.median(full, 'memory') - bench.median(plain, 'memory'))]])])
+
+
+def _median_and_longest(starts, key):
+    return f'{bench.median(starts, key):.0f} ms; {max(start[key] for start in starts):.0f} ms'
 
 
 @contextlib.contextmanager
@@ -132,16 +139,23 @@ def _start_with_full_record(cluster):
 
 
 def _start(cluster, wanted, *flags):
-    """The milliseconds until the page has these words, and the anonymous memory with a complete page."""
-    begun = time.monotonic()
-    with bench.running(bench.exporter_command(cluster, f'127.0.0.1:{STORING}', *flags)) as process:
+    """The milliseconds until the first page and until one with these words, and then the anonymous memory."""
+    def page():
+        return namespaces.request(cluster.holder(bench.NODE), STORING, '/').body
+
+    def milliseconds_until(words):
         while True:
             with contextlib.suppress(ConnectionRefusedError):
-                if wanted in namespaces.request(cluster.holder(bench.NODE), STORING, '/').body:
-                    break
+                if words in page():
+                    return (time.monotonic() - begun) * 1e3
             if time.monotonic() - begun > 30:
-                raise RuntimeError(f'the page lacks {wanted}')
+                raise RuntimeError(f'the page lacks {words}')
             time.sleep(0.005)
-        took = time.monotonic() - begun
+
+    begun = time.monotonic()
+    with bench.running(bench.exporter_command(cluster, f'127.0.0.1:{STORING}', *flags)) as process:
+        times = {'answered': milliseconds_until(OF_ANY_PAGE), 'shown': milliseconds_until(wanted)}
         bench.wait_for_full_page(cluster, f'127.0.0.1:{STORING}', NODES)
-        return {'took': took * 1e3, 'memory': bench.memory(process.pid)['anonymous']}
+        for _ in range(WARMING_REQUESTS):
+            page()
+        return times | {'memory': bench.memory(process.pid)['anonymous']}
