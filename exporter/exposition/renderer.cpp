@@ -2,6 +2,7 @@
 #include "exposition/renderer.h"
 
 #include <algorithm>
+#include <string_view>
 #include <utility>
 
 #include "exposition/text_writer.h"
@@ -16,6 +17,14 @@ std::string text_of(const Build& build) {
   TextWriter writer;
   build_families(build, writer.sink());
   return writer.text();
+}
+
+// operator+ would copy a page twice, and that of a large cluster has megabytes.
+std::string joined(std::string_view first, std::string_view second) {
+  std::string text;
+  text.reserve(first.size() + second.size());
+  text.append(first).append(second);
+  return text;
 }
 
 }  // namespace
@@ -35,7 +44,7 @@ Renderer::Renderer(const Build& build, checks::Policy policy)
 std::string Renderer::text(const std::shared_ptr<const ClusterState>& state, SteadyTime now,
                            const Self& self, const std::string& process) {
   const Page parts = page(state, now, self, process);
-  return parts.lasting->text() + parts.momentary;
+  return joined(parts.lasting->text(), parts.momentary);
 }
 
 std::string Renderer::gzip(const std::shared_ptr<const ClusterState>& state, SteadyTime now,
@@ -60,7 +69,7 @@ Renderer::Page Renderer::page(const std::shared_ptr<const ClusterState>& state, 
       history_families(*state, writer.sink());
       lasting_ = {.state = state,
                   .known = known,
-                  .text = std::make_shared<const SharedBeginning>(writer.text() + build_)};
+                  .text = std::make_shared<const SharedBeginning>(joined(writer.view(), build_))};
     }
     page.lasting = lasting_.text;
     lost_shown_ = std::max(lost_shown_, time_without_quorum(*state, now));

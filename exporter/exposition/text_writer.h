@@ -10,6 +10,7 @@
 #include <ios>
 #include <sstream>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -33,6 +34,8 @@ class TextWriter {
   }
 
   [[nodiscard]] std::string text() const { return out_.str(); }
+  // Without a copy; valid until the next family.
+  [[nodiscard]] std::string_view view() const { return out_.view(); }
 
  private:
   std::ostringstream out_;
