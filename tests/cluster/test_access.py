@@ -20,6 +20,9 @@ LONER = 60_000 + os.getpid() % 5_000
 # The exporter retries only every 30 s, because each refused attempt writes into corosync's log.
 GRANTED_SECONDS = 35
 
+# The mounts of a node are private already. In a chroot, unshare would fail to make them so.
+WITH_OWN_MOUNTS = 'unshare', '--mount', '--propagation', 'unchanged'
+
 
 class AccessTest(case.ClusterCase):
     NODES = 1
@@ -51,7 +54,7 @@ class AccessTest(case.ClusterCase):
         self._assert_blocked(self.start_exporter(1), 'shm_full')
 
     def test_another_dev_shm_is_named_as_the_reason(self):
-        own_shm = 'unshare', '--mount', 'sh', '-c', 'mount -t tmpfs own /dev/shm && exec "$@"', 'sh'
+        own_shm = *WITH_OWN_MOUNTS, 'sh', '-c', 'mount -t tmpfs own /dev/shm && exec "$@"', 'sh'
         self._assert_blocked(self.start_exporter(1, run_as=own_shm), 'shm_not_shared')
 
     def test_a_missing_socket_file_means_that_corosync_is_down(self):
@@ -59,7 +62,7 @@ class AccessTest(case.ClusterCase):
         (etc / 'libqb').mkdir(parents=True)
         (etc / 'libqb' / 'force-filesystem-sockets').touch()
         started = self.start_exporter(
-            1, run_as=('unshare', '--mount', 'sh', '-c', 'mount --bind "$0" /etc && exec "$@"', etc))
+            1, run_as=(*WITH_OWN_MOUNTS, 'sh', '-c', 'mount --bind "$0" /etc && exec "$@"', etc))
         wait_until(lambda: started.page().total('corosync_exporter_connect_errors_total', error='CS_ERR_NOT_EXIST'),
                    5, 'the failure is counted')
         self.assertNotIn('corosync_exporter_connect_blocked', started.page().families())
