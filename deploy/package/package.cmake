@@ -106,6 +106,7 @@ install(FILES dashboards/README.md DESTINATION ${doc}/dashboards)
 install(FILES deploy/prometheus/README.md DESTINATION ${doc}/deploy/prometheus)
 install(FILES deploy/compose.yaml DESTINATION ${doc}/deploy)
 install(DIRECTORY deploy/grafana DESTINATION ${doc}/deploy)
+install(FILES deploy/ansible/reboot.yml DESTINATION ${doc}/deploy/ansible)
 
 function(install_link file target)
   install(CODE "file(CREATE_LINK ${target} \$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/${file} SYMBOLIC)")

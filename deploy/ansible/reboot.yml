@@ -1,0 +1,48 @@
+# SPDX-License-Identifier: Apache-2.0
+# Reboots one node after the other, each only when the others keep quorum. Each wait gives up after ten minutes.
+# For Pacemaker, not for Proxmox VE. The cluster must start at boot: pcs cluster enable --all
+---
+- name: Reboot the nodes
+  hosts: corosync
+  serial: 1
+  become: true
+  gather_facts: false
+  tasks:
+    - name: Check that Pacemaker starts at boot
+      ansible.builtin.command: systemctl is-enabled pacemaker  # noqa: command-instead-of-module
+      changed_when: false
+
+    - name: Wait until this node may stop
+      ansible.builtin.command: corosync-exporter-may-stop --strict --local
+      register: may_stop
+      until: may_stop.rc == 0
+      changed_when: false
+      retries: 60
+      delay: 10
+
+    # To install updates, add two tasks here: `pcs cluster stop`, and then the installation. An update of corosync may
+    # restart it under the running services.
+
+    - name: Reboot
+      ansible.builtin.reboot:
+        reboot_timeout: 3600  # until Pacemaker has stopped or moved all services
+
+    - name: Wait until all nodes are members again
+      ansible.builtin.uri:
+        url: http://localhost:10056/api/v1/status
+      register: cluster
+      until: >-
+        cluster.status == 200 and cluster.json.verdict == 'quorate'
+        and cluster.json.nodes | rejectattr('member') | list | length == 0
+      retries: 60
+      delay: 10
+
+    - name: Wait for Pacemaker
+      ansible.builtin.command: crm_resource --wait
+      register: pacemaker
+      until: pacemaker.rc == 0
+      changed_when: false
+      retries: 60
+      delay: 10
+
+    # Add a task that waits until replicated data (DRBD, Ceph, SAP HANA) is in sync again.
