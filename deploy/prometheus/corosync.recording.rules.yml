@@ -19,9 +19,9 @@ groups:
         expr: |
           (
             group by (job, instance, cluster) (
-              corosync_cluster_info{cluster!=""}
+              corosync_cluster_info{job!="", cluster!=""}
               or
-              label_replace(corosync_cluster_info{cluster=""}, "cluster", "$1", "cluster_name", "(.*)")
+              label_replace(corosync_cluster_info{job!="", cluster=""}, "cluster", "$1", "cluster_name", "(.*)")
             )
             or on (job, instance)
             (
@@ -29,7 +29,7 @@ groups:
               and on (job, instance) corosync_up
             )
             or on (job, instance)
-            group by (job, instance, cluster) (corosync_up)
+            group by (job, instance, cluster) (corosync_up{job!=""})
           )
           unless on (job, instance) count by (job, instance) (corosync_up) > 1
 
