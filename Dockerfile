@@ -14,7 +14,7 @@ COPY deploy/packages deploy/civetweb deploy/version deploy/
 RUN deploy/packages build && deploy/civetweb
 COPY CMakeLists.txt CMakePresets.json ./
 COPY deploy/package deploy/package
-COPY docs/runbook.md docs/
+COPY docs/runbook.md docs/checks.md docs/
 COPY exporter exporter
 ARG VERSION=""
 ARG REVISION=unknown
@@ -32,9 +32,11 @@ RUN apt-get update \
 COPY --from=build /src/build/release/exporter/corosync-exporter /usr/bin/
 
 ARG REVISION=unknown
+ARG HOMEPAGE=""
 LABEL org.opencontainers.image.title="corosync-exporter" \
       org.opencontainers.image.description="Prometheus exporter for Corosync's quorum" \
       org.opencontainers.image.licenses="Apache-2.0" \
+      org.opencontainers.image.source="$HOMEPAGE" \
       org.opencontainers.image.revision="$REVISION"
 
 # The record. A new volume gets the mode of this directory, which lets any uid of --user write.

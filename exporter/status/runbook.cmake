@@ -1,19 +1,41 @@
-# Converts docs/runbook.md to HTML for the page /runbook: RUNBOOK_HTML. Each section gets an anchor.
-# A list of contents links to the sections, and so does each mention of an alert. Links to other
-# documents become plain text, because the exporter does not serve these documents.
+# Converts docs/runbook.md to HTML for the page /runbook: RUNBOOK_HTML. The explanations of docs/checks.md are its
+# last section. Each section gets an anchor. A list of contents links to the sections, and so does each mention of an
+# alert. Links to other documents become plain text, because the exporter does not serve these documents.
+#
+# As a script, it writes the page for the site of deploy/repository: cmake -DPAGE=FILE -P runbook.cmake
 find_program(CMARK cmark REQUIRED)
 
-function(read_runbook document result)
+# From the warnings on, and one level lower. cmark cannot convert the table before them.
+function(read_checks document result)
   execute_process(COMMAND ${CMARK} ${document} OUTPUT_VARIABLE html COMMAND_ERROR_IS_FATAL ANY)
-  string(REGEX REPLACE "<a href=\"[^\":]*\">([^<]*|<code>[^<]*</code>)</a>" "\\1" html "${html}")
+  string(FIND "${html}" "<h2>Warnings</h2>" first)
+  if(first EQUAL -1)
+    message(FATAL_ERROR "${document} has no section Warnings, which the runbook needs")
+  endif()
+  string(SUBSTRING "${html}" ${first} -1 html)
+  string(REGEX REPLACE "(</?h)3>" "\\14>" html "${html}")
+  string(REGEX REPLACE "(</?h)2>" "\\13>" html "${html}")
+  set(${result} "<h2>Checks</h2>\n${html}" PARENT_SCOPE)
+endfunction()
+
+function(read_runbook docs result)
+  execute_process(COMMAND ${CMARK} ${docs}/runbook.md OUTPUT_VARIABLE html COMMAND_ERROR_IS_FATAL ANY)
+  read_checks(${docs}/checks.md checks)
+  string(APPEND html "${checks}")
   string(REGEX MATCHALL "<h2>[A-Za-z]+</h2>" headings "${html}")
+  string(REPLACE ">checks.md</a>" ">The last section</a>" html "${html}")
+  string(REGEX REPLACE "<a href=\"checks.md[^\"]*\">" "<a :checks>" html "${html}") # the next line leaves these
+  string(REGEX REPLACE "<a href=\"[^\":]*\">([^<]*|<code>[^<]*</code>)</a>" "\\1" html "${html}")
+  string(REPLACE "<a :checks>" "<a href=\"#checks\">" html "${html}")
   set(contents "")
   foreach(heading IN LISTS headings)
-    string(REGEX REPLACE "</?h2>" "" alert ${heading})
-    string(TOLOWER ${alert} anchor)
-    string(APPEND contents "<li><a href=\"#${anchor}\">${alert}</a></li>\n")
-    string(REGEX REPLACE "([^A-Za-z>])${alert}([^A-Za-z<])" "\\1<a href=\"#${anchor}\">${alert}</a>\\2" html "${html}")
-    string(REPLACE ${heading} "<h2 id=\"${anchor}\">${alert}</h2>" html "${html}")
+    string(REGEX REPLACE "</?h2>" "" name ${heading})
+    string(TOLOWER ${name} anchor)
+    string(APPEND contents "<li><a href=\"#${anchor}\">${name}</a></li>\n")
+    if(name MATCHES ^Corosync)
+      string(REGEX REPLACE "([^A-Za-z>])${name}([^A-Za-z<])" "\\1<a href=\"#${anchor}\">${name}</a>\\2" html "${html}")
+    endif()
+    string(REPLACE ${heading} "<h2 id=\"${anchor}\">${name}</h2>" html "${html}")
   endforeach()
   string(FIND "${html}" "<h2 " first)
   string(SUBSTRING "${html}" 0 ${first} introduction)
@@ -21,5 +43,17 @@ function(read_runbook document result)
   set(${result} "${introduction}<nav aria-label=\"Alerts\"><ul>\n${contents}</ul></nav>\n${sections}" PARENT_SCOPE)
 endfunction()
 
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/runbook.md)
-read_runbook(${PROJECT_SOURCE_DIR}/docs/runbook.md RUNBOOK_HTML)
+set(docs ${CMAKE_CURRENT_LIST_DIR}/../../docs)
+read_runbook(${docs} RUNBOOK_HTML)
+
+if(CMAKE_SCRIPT_MODE_FILE)
+  file(READ ${CMAKE_CURRENT_LIST_DIR}/common.css style)
+  file(READ ${CMAKE_CURRENT_LIST_DIR}/runbook.html page)
+  string(REPLACE "@COMMON_STYLE@\n" "${style}" page "${page}")
+  string(REPLACE "Status of {{place}}" "Packages" page "${page}")
+  string(REGEX REPLACE " nonce=\"{{nonce}}\"| {{version}}" "" page "${page}")
+  string(REPLACE "{{runbook}}" "${RUNBOOK_HTML}" page "${page}")
+  file(WRITE ${PAGE} "${page}")
+else()
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${docs}/runbook.md ${docs}/checks.md)
+endif()
