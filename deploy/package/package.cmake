@@ -1,7 +1,7 @@
 # What is installed, and the packages that are made of it:
 #
-#   cmake --preset release && cmake --build --preset release && cpack --preset deb
-#   deploy/portable --packages    (the RPM and the tar archive)
+#   deploy/deb
+#   deploy/portable --packages    (the RPM, the tar archive, and the .deb for Ubuntu and arm64)
 #
 # The same commit gives the same bytes of the .deb, wherever and whenever it is made, under the same
 # umask: times are those of the commit, or what SOURCE_DATE_EPOCH says, and compilers name no directory
@@ -11,6 +11,15 @@ set(package prometheus-corosync-exporter)
 set(generated ${CMAKE_CURRENT_BINARY_DIR}/package)
 set(COROSYNC_EXPORTER_CONTACT "$ENV{COROSYNC_EXPORTER_CONTACT}" CACHE STRING
   "Who answers for the packages, and gets reports of vulnerabilities: NAME <ADDRESS>; empty: nobody")
+set(COROSYNC_EXPORTER_HOMEPAGE "$ENV{COROSYNC_EXPORTER_HOMEPAGE}" CACHE STRING "The project's address; empty: none")
+set(COROSYNC_EXPORTER_SITE "$ENV{COROSYNC_EXPORTER_SITE}" CACHE STRING
+  "The address of the site of deploy/repository, for the alerts' links to the runbook; empty: none")
+
+# Two builds of a release must not have the same name and version.
+set(deb_version ${COROSYNC_EXPORTER_VERSION})
+if(COROSYNC_EXPORTER_PORTABLE)
+  string(APPEND deb_version +portable)
+endif()
 
 set(epoch $ENV{SOURCE_DATE_EPOCH})
 if(NOT epoch)
@@ -75,7 +84,22 @@ endif()
 file(WRITE ${generated}/copyright "${copyright}")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
   ${CMAKE_CURRENT_LIST_DIR}/copyright ${CMAKE_CURRENT_LIST_DIR}/copyright-portable)
-add_custom_target(package_files ALL DEPENDS ${generated}/README.md
+
+set(rules corosync.recording.rules.yml corosync.alerts.rules.yml)
+list(TRANSFORM rules PREPEND ${PROJECT_SOURCE_DIR}/deploy/prometheus/ OUTPUT_VARIABLE rule_sources)
+list(TRANSFORM rules PREPEND ${generated}/)
+set(runbook "")
+if(COROSYNC_EXPORTER_SITE)
+  string(REGEX REPLACE "/$" "" site ${COROSYNC_EXPORTER_SITE})
+  set(runbook --runbook-url ${site}/runbook.html)
+endif()
+add_custom_command(
+  OUTPUT ${rules}
+  COMMAND ${PROJECT_SOURCE_DIR}/deploy/prometheus/configure ${runbook} ${generated}
+  DEPENDS ${PROJECT_SOURCE_DIR}/deploy/prometheus/configure ${rule_sources}
+  VERBATIM)
+
+add_custom_target(package_files ALL DEPENDS ${generated}/README.md ${rules}
   ${generated}/corosync-exporter.8.gz ${generated}/changelog.gz ${generated}/CHANGELOG.md.gz)
 
 # ---- Where it goes ------------------------------------------------------------------------------
@@ -91,8 +115,9 @@ install(DIRECTORY DESTINATION /etc/corosync/uidgid.d)
 install(PROGRAMS deploy/package/corosync-access DESTINATION ${data})
 install(FILES deploy/status.schema.json DESTINATION ${data})
 install(DIRECTORY deploy/prometheus/ DESTINATION ${data}/prometheus PATTERN README.md EXCLUDE
-  PATTERN operator EXCLUDE)
-install(PROGRAMS deploy/prometheus/operator DESTINATION ${data}/prometheus)
+  PATTERN configure EXCLUDE PATTERN operator EXCLUDE PATTERN corosync.*.rules.yml EXCLUDE)
+install(FILES ${rules} DESTINATION ${data}/prometheus)
+install(PROGRAMS deploy/prometheus/configure deploy/prometheus/operator DESTINATION ${data}/prometheus)
 install(FILES dashboards/corosync-cluster.json dashboards/corosync-fleet.json DESTINATION ${data}/dashboards)
 install(FILES ${generated}/corosync-exporter.8.gz DESTINATION share/man/man8)
 install(FILES ${generated}/copyright ${generated}/changelog.gz ${generated}/CHANGELOG.md.gz DESTINATION ${doc})
@@ -122,6 +147,10 @@ install_link(share/man/man8/corosync-exporter-may-stop.8.gz corosync-exporter.8.
 
 set(CPACK_PACKAGE_NAME ${package})
 set(CPACK_PACKAGE_VERSION ${COROSYNC_EXPORTER_VERSION})
+if(COROSYNC_EXPORTER_HOMEPAGE)
+  set(CPACK_DEBIAN_PACKAGE_HOMEPAGE ${COROSYNC_EXPORTER_HOMEPAGE})
+  set(CPACK_RPM_PACKAGE_URL ${COROSYNC_EXPORTER_HOMEPAGE})
+endif()
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "Prometheus exporter for Corosync's quorum")
 set(CPACK_PACKAGE_DESCRIPTION
 "Subscribes to the corosync of its node and serves metrics of quorum, members,

@@ -1,5 +1,5 @@
-# The packages of the portable program: one RPM for RHEL, SLES and their relatives, and a tar archive. Included by
-# package.cmake. The same commit gives the same bytes, as with the .deb.
+# The packages of the portable program: one RPM for RHEL, SLES and their relatives, one .deb for Ubuntu and Debian,
+# and a tar archive. Included by package.cmake. The same commit gives the same bytes.
 
 install(FILES LICENSE DESTINATION ${doc}) # only Debian has it in /usr/share/common-licenses
 
@@ -21,6 +21,14 @@ set(CPACK_RPM_SPEC_MORE_DEFINE "
 
 string(REPLACE x86_64 amd64 architecture ${CMAKE_SYSTEM_PROCESSOR})
 string(REPLACE aarch64 arm64 architecture ${architecture})
+
+set(CPACK_DEBIAN_PACKAGE_VERSION ${deb_version})
+set(CPACK_DEBIAN_PACKAGE_ARCHITECTURE ${architecture})
+# dpkg-shlibdeps would name the versions of this machine, and would miss the libraries that the program loads by itself.
+set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS OFF)
+string(APPEND CPACK_DEBIAN_PACKAGE_DEPENDS
+  ", libc6 (>= 2.28), libcfg7, libcmap4, libcrypt1, libquorum5, libvotequorum8")
+
 add_custom_target(archive
   COMMAND ${CMAKE_CURRENT_LIST_DIR}/archive ${CMAKE_CURRENT_BINARY_DIR} "${epoch}"
     ${generated}/corosync-exporter-${COROSYNC_EXPORTER_VERSION}.linux-${architecture}.tar.gz
