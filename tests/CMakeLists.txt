@@ -3,7 +3,7 @@
 #   label             the test                                                first run by
 #   unit, static      of one directory; checks the sources or rendered pages  tests/run --fast
 #   cluster, web      needs root: with real corosync; also with a browser     tests/run
-#   release           needs the release build                                 tests/run --extra
+#   release           needs the release, or its tools                         tests/run --extra
 #   cluster_thorough  takes minutes                                           tests/run --extra
 #   fuzz              is in a separate build                                  tests/run --extra
 #   long              takes many minutes                                      tests/run --all
@@ -102,6 +102,10 @@ add_test(NAME quickstart
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-quickstart ${PROJECT_SOURCE_DIR})
 set_tests_properties(quickstart PROPERTIES
   LABELS release FIXTURES_REQUIRED release SKIP_RETURN_CODE ${skipped} TIMEOUT 300)
+foreach(name IN ITEMS repository publish)
+  add_test(NAME ${name} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/repository/test_${name}.py)
+  set_tests_properties(${name} PROPERTIES LABELS release SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
+endforeach()
 foreach(suite bookworm trixie)
   add_test(NAME package_on_${suite}
     COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/package/test_package.py ${suite})

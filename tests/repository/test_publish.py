@@ -1,0 +1,89 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+""".github/publish, with scripts in place of gh and docker, because no test can have GitHub."""
+
+import os
+import pathlib
+import re
+import shutil
+import sys
+import tempfile
+import unittest
+
+import small_packages
+from signed_site import ROOT, TOOLS, Keyring, run
+
+# Each directory in releases/ is a release.
+GH = '''#!/bin/bash
+cd "$(dirname "$0")"
+case "$1 $2" in
+  "api repos/Owner/exporter/pages") cat pages ;;
+  "api --paginate") ls releases ;;
+  "release create") mkdir -p "releases/$3" && cp "${10}" notes && cp "${@:11}" "releases/$3" ;;
+  "release download") mkdir -p "${@: -1}" && cp "releases/$3"/*.deb "${@: -1}" ;;
+  *) exit 9 ;;
+esac
+'''
+DOCKER = '#!/bin/sh\necho "$*"\n'
+SITE = 'https://example.com/site'
+VERSION = '1.0.0'
+
+
+class PublishTest(unittest.TestCase):
+    def setUp(self):
+        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for name, text in (('gh', GH), ('docker', DOCKER)):
+            (self.work / name).write_text(text)
+            (self.work / name).chmod(0o755)
+
+    def publish(self, *arguments, **variables):
+        return run(ROOT / '.github/publish', *arguments, env={
+            'PATH': f'{self.work}:{os.environ["PATH"]}', 'GITHUB_SERVER_URL': 'https://example.com',
+            'GITHUB_REPOSITORY': 'Owner/exporter', 'GITHUB_ACTOR': 'owner', 'GH_TOKEN': 'secret', **variables}).stdout
+
+    def release(self, version, **variables):
+        files = self.work / version
+        files.mkdir()
+        shutil.copy(small_packages.deb(self.work, version), files)
+        self.publish('files', f'v{version}', files, **variables)
+        return (self.work / 'notes').read_text()
+
+    def test_without_a_key_the_release_has_its_files_and_says_that_the_site_is_left_out(self):
+        self.assertEqual(self.publish('addresses', HAS_KEY='false'),
+                         'homepage=https://example.com/Owner/exporter\nsite=\n')
+        notes = self.release(VERSION, COROSYNC_EXPORTER_SITE='')
+        self.assertIn('was left out', notes)
+        self.assertIn(f'](https://example.com/Owner/exporter/blob/v{VERSION}/docs/', notes)
+        self.assertTrue(list(self.work.glob(f'releases/v{VERSION}/*.deb')))
+
+    def test_with_a_key_the_site_must_exist_and_have_https(self):
+        with self.assertRaisesRegex(AssertionError, 'choose the source'):
+            self.publish('addresses', HAS_KEY='true')
+        (self.work / 'pages').write_text('http://example.com/site/\n')
+        with self.assertRaisesRegex(AssertionError, 'enforce HTTPS'):
+            self.publish('addresses', HAS_KEY='true')
+        (self.work / 'pages').write_text(f'{SITE}/\n')
+        self.assertIn(f'\nsite={SITE}\n', self.publish('addresses', HAS_KEY='true'))
+
+    def test_the_site_has_the_packages_of_all_releases(self):
+        keyring = Keyring()
+        self.addCleanup(keyring.close)
+        key = keyring.gpg('--armor', '--export-secret-keys', keyring.new_key('owner'))
+        for version in ('1.0.0', '1.1.0'):
+            self.assertIn(SITE, self.release(version, COROSYNC_EXPORTER_SITE=SITE))
+        self.publish('site', self.work / 'site', SIGNING_KEY=key, COROSYNC_EXPORTER_SITE=SITE)
+        index = (self.work / 'site/apt/dists/stable/main/binary-amd64/Packages').read_text()
+        self.assertEqual(re.findall(r'Version: (.*)', index), ['1.0.0', '1.1.0'])
+        self.assertIn(f'URIs: {SITE}/apt\n', (self.work / 'site/corosync-exporter.sources').read_text())
+
+    def test_the_image_gets_the_name_of_the_repository_and_no_command_shows_the_token(self):
+        commands = self.publish('image', 'v1.0.0', self.work)
+        self.assertRegex(commands, r'push \S+/owner/exporter:1.0.0\n$')
+        self.assertNotIn('secret', commands)
+
+
+if __name__ == '__main__':
+    if not all(map(shutil.which, TOOLS)):
+        print('skipped: needs deploy/packages repository')
+        sys.exit(77)
+    unittest.main()
