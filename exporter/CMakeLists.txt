@@ -32,6 +32,7 @@ add_library(model STATIC
   model/facts.cpp
   model/forced_quorum.cpp
   model/foretell.cpp
+  model/node_list.cpp
   model/qnetd_host.cpp
   model/running_configuration.cpp
   model/history.cpp
@@ -98,6 +99,7 @@ add_library(record STATIC
 target_link_libraries(record PUBLIC model PRIVATE fmt::fmt-header-only nlohmann_json::nlohmann_json)
 
 add_library(checks STATIC
+  checks/node_checks.cpp
   checks/option_checks.cpp
   checks/review.cpp
   checks/table.cpp

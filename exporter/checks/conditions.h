@@ -16,6 +16,10 @@ namespace corosync_exporter::checks {
 [[nodiscard]] std::optional<Problem> device_does_not_fit(const Facts& facts);
 [[nodiscard]] std::optional<Problem> last_man_standing_unsafe(const Facts& facts);
 
+// node_checks.cpp: the entries of the node list
+[[nodiscard]] std::optional<Problem> node_listed_twice(const Facts& facts);
+[[nodiscard]] std::optional<Problem> loopback_address(const Facts& facts);
+
 // vote_checks.cpp: what the votes can tolerate
 [[nodiscard]] std::optional<Problem> no_fault_tolerance(const Facts& facts);
 [[nodiscard]] std::optional<Problem> even_votes(const Facts& facts);

@@ -19,6 +19,26 @@ constexpr auto table = std::to_array<Check>({
               "`votes` that `expected_votes` or weighted nodes require.",
      .remedy = "Resolve the conflict that the finding names, and reload, before any node restarts.",
      .source = "`votequorum_readconfig` in corosync's `exec/votequorum.c`"},
+    {.name = "node_listed_twice",
+     .severity = Severity::warning,
+     .find = node_listed_twice,
+     .finds = "Two entries of the node list have the same `nodeid`, name or address. A reload "
+              "accepts that. With an id twice, no node starts again. With a name or an address "
+              "twice, that node may start as the other entry, and stay alone.",
+     .remedy = "Correct or remove the wrong entry, and reload, before any node restarts. With an "
+               "id twice, restart the cluster instead: the reload may cut that node off.",
+     .source = "`find_local_node` and `check_for_duplicate_nodeids` in corosync's "
+               "`exec/totemconfig.c`"},
+    {.name = "loopback_address",
+     .severity = Severity::warning,
+     .find = loopback_address,
+     .finds = "The node list has two or more nodes, and a link has a loopback address. The usual "
+              "case is a host name in the list: Debian's installer gives the machine's own name "
+              "127.0.1.1 in `/etc/hosts`. Only the exporter on that machine can see this, and with "
+              "`udpu` corosync may not answer it at all.",
+     .remedy = "Write the real address into `/etc/hosts` or into the node list, and restart "
+               "corosync.",
+     .source = "corosync.conf(5)"},
     {.name = "option_disabled",
      .severity = Severity::warning,
      .find = option_disabled,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/running_configuration.h"
 
+#include <algorithm>
 #include <numeric>
 
 namespace corosync_exporter::model {
@@ -37,8 +38,36 @@ std::uint64_t listed_votes(const QuorumOptions& options) {
   return std::accumulate(options.node_votes.begin(), options.node_votes.end(), std::uint64_t{0});
 }
 
+std::vector<std::size_t> tie_breakers_among(const std::vector<ListedNode>& nodes,
+                                            const TieBreaker& breaker) {
+  std::vector<std::size_t> positions;
+  const auto add = [&](auto node) {
+    const auto position = static_cast<std::size_t>(node - nodes.begin());
+    if (node != nodes.end() && node->id && std::ranges::count(positions, position) == 0) {
+      positions.push_back(position);
+    }
+  };
+  if (breaker.kind == TieBreaker::Kind::lowest) {
+    add(std::ranges::min_element(nodes, {}, &ListedNode::id));
+  } else if (breaker.kind == TieBreaker::Kind::highest) {
+    add(std::ranges::max_element(nodes, {}, &ListedNode::id));
+  }
+  for (const NodeId id : breaker.list) {
+    add(std::ranges::find(nodes, std::optional{id}, &ListedNode::id));
+  }
+  return positions;
+}
+
 bool waits_for_all(const QuorumOptions& options) {
   return options.wait_for_all.value_or(options.two_node);
+}
+
+bool starts_with_two_node(const QuorumOptions& options) {
+  return options.two_node && !asks_for_tie_breaker(options);
+}
+
+bool starts_with_tie_breaker(const QuorumOptions& options) {
+  return asks_for_tie_breaker(options) && !is_tie_breaker_unsafe(options);
 }
 
 std::optional<Refusal> refusal_at_start(const QuorumOptions& options) {
@@ -57,7 +86,7 @@ std::optional<Refusal> refusal_at_start(const QuorumOptions& options) {
   if (options.last_man_standing) {
     return Refusal::device_with_last_man_standing;
   }
-  if (asks_for_tie_breaker(options) && !is_tie_breaker_unsafe(options)) {
+  if (starts_with_tie_breaker(options)) {
     return Refusal::device_with_tie_breaker;
   }
   if (options.allow_downscale) {

@@ -9,9 +9,12 @@
 #pragma once
 
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "model/facts.h"
@@ -29,18 +32,48 @@ struct QuorumOptions {
   bool last_man_standing = false;
   bool auto_tie_breaker = false;
   bool has_invalid_tie_breaker_node = false;
+  // The entries of the node list that auto_tie_breaker would choose from, as positions.
+  std::vector<std::size_t> tie_breakers{};
   bool allow_downscale = false;
   bool has_device = false;
   std::optional<std::uint32_t> device_votes{};
   bool operator==(const QuorumOptions&) const = default;
 };
 
+struct ListedLink {
+  LinkNumber number = 0;
+  std::string configured{};  // an address or a host name
+  std::string resolved{};    // the address that corosync got for a host name; empty if unknown
+  bool operator==(const ListedLink&) const = default;
+};
+// An entry of the node list, as it is written.
+struct ListedNode {
+  std::optional<NodeId> id{};
+  std::string name{};
+  std::vector<ListedLink> links{};
+  bool operator==(const ListedNode&) const = default;
+};
+// What two entries share, although it must be unique. No reload checks that.
+struct ListedTwice {
+  enum class Kind {
+    id,       // no node starts (check_for_duplicate_nodeids in totemconfig.c)
+    name,     // that node may start with the id and the addresses of the other entry
+    address,  // the same
+  };
+  Kind kind{};
+  std::string value{};
+  std::optional<std::pair<NodeId, NodeId>> ids{};  // of both entries, if they differ
+  bool operator==(const ListedTwice&) const = default;
+};
+
 // Unlike `Settings`, these values are also read if the totem collector is off.
 struct RunningConfiguration {
-  // These four are empty after corosync has rejected a reload: it removes the keys of deleted
+  // These six are empty after corosync has rejected a reload: it removes the keys of deleted
   // lines before it checks the new ones, so cmap then has neither the old file nor the new one.
   std::optional<QuorumOptions> quorum{};
-  std::optional<std::uint32_t> links{};  // knet's links, or the rings of corosync 2
+  std::vector<ListedNode> nodes{};
+  std::optional<ListedTwice> listed_twice{};  // see node_list.h
+  std::optional<std::uint32_t> links{};       // knet's links, or the rings of corosync 2
   std::optional<std::chrono::milliseconds> configured_token{};  // without token_coefficient
   std::optional<Crypto> crypto{};  // also empty unless corosync.conf configures it
 
@@ -54,8 +87,14 @@ struct RunningConfiguration {
 // The sum of the votes in the node list.
 [[nodiscard]] std::uint64_t listed_votes(const QuorumOptions& options);
 
-// Whether wait_for_all is in force after a start.
+// For QuorumOptions::tie_breakers.
+[[nodiscard]] std::vector<std::size_t> tie_breakers_among(const std::vector<ListedNode>& nodes,
+                                                          const TieBreaker& breaker);
+
+// Whether wait_for_all, two_node and auto_tie_breaker are in force after a start.
 [[nodiscard]] bool waits_for_all(const QuorumOptions& options);
+[[nodiscard]] bool starts_with_two_node(const QuorumOptions& options);
+[[nodiscard]] bool starts_with_tie_breaker(const QuorumOptions& options);
 
 // Why corosync refuses to start, in the order in which votequorum checks.
 enum class Refusal {

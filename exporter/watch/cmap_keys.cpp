@@ -61,6 +61,25 @@ std::optional<std::string_view> first_address(std::string_view member_ip) {
   return member_ip.substr(0, end);
 }
 
+std::vector<std::string> all_addresses(std::string_view member_ip) {
+  std::vector<std::string> addresses;
+  while (skip(member_ip, "r(") && take_number(member_ip) && skip(member_ip, ") ip(")) {
+    const auto end = member_ip.find(')');
+    if (end == std::string_view::npos) {
+      break;
+    }
+    addresses.emplace_back(member_ip.substr(0, end));
+    member_ip.remove_prefix(end + 1);
+    skip(member_ip, " ");
+  }
+  return addresses;
+}
+
+bool is_host_name(std::string_view text) {
+  return text.find(':') == std::string_view::npos &&
+         text.find_first_not_of("0123456789.") != std::string_view::npos;
+}
+
 model::TieBreaker parse_tie_breaker(std::string_view text) {
   using Kind = model::TieBreaker::Kind;
   if (text == "lowest" || text == "highest") {

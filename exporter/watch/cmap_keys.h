@@ -4,7 +4,9 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "model/facts.h"
 
@@ -25,6 +27,11 @@ struct NodelistKey {
 // The address of link 0 in runtime.members.ID.ip: "r(0) ip(10.0.0.1) r(1) ip(10.1.0.1) " ->
 // "10.0.0.1".
 [[nodiscard]] std::optional<std::string_view> first_address(std::string_view member_ip);
+// All of its addresses, in the order of their links.
+[[nodiscard]] std::vector<std::string> all_addresses(std::string_view member_ip);
+
+// Whether a ringN_addr is a name that corosync must resolve.
+[[nodiscard]] bool is_host_name(std::string_view text);
 
 // quorum.auto_tie_breaker_node (votequorum(5)): "lowest", "highest", or node ids, separated by
 // spaces. The list ends at the first word that is not an id. If there is no id, corosync has no tie

@@ -3,12 +3,14 @@
 
 #include <corosync/cfg.h>
 
+#include <algorithm>
 #include <array>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "base/parse_number.h"
+#include "model/node_list.h"
 #include "watch/cmap_keys.h"
 #include "watch/configuration_checksum.h"
 #include "watch/corosync2_keys.h"
@@ -248,8 +250,39 @@ std::optional<std::uint32_t> votes(std::optional<std::uint64_t> number) {
   return number ? std::optional{static_cast<std::uint32_t>(*number)} : std::nullopt;
 }
 
+// Corosync writes a node's addresses once, when it first joins, and without the numbers of their
+// links (member_object_joined in main.c). So they are used only for names, and only while the node
+// has as many links.
+void read_resolved(CmapReader& cmap, Generation generation, ListedNode& node) {
+  const auto has_name = [](const ListedLink& link) { return is_host_name(link.configured); };
+  if (!node.id || std::ranges::none_of(node.links, has_name)) {
+    return;
+  }
+  const auto addresses = all_addresses(
+      cmap.text(members_prefix(generation) + to_string(*node.id) + ".ip").value_or(""));
+  for (std::size_t i = 0; addresses.size() == node.links.size() && i < addresses.size(); ++i) {
+    node.links[i].resolved = has_name(node.links[i]) ? addresses[i] : "";
+  }
+}
+
+ListedNode read_listed_node(CmapReader& cmap, Generation generation, const std::string& prefix) {
+  ListedNode node{.name = cmap.text(prefix + "name").value_or("")};
+  if (const auto number = cmap.number(prefix + "nodeid")) {
+    node.id = NodeId{static_cast<std::uint32_t>(*number)};
+  } else if (generation == Generation::v2) {
+    node.id = corosync2::read_generated_id(cmap, prefix);
+  }
+  for (LinkNumber link = 0; link < CFG_MAX_LINKS; ++link) {
+    if (auto address = cmap.text(prefix + "ring" + std::to_string(link) + "_addr")) {
+      node.links.push_back({.number = link, .configured = std::move(*address)});
+    }
+  }
+  read_resolved(cmap, generation, node);
+  return node;
+}
+
 // The keys and defaults of votequorum_readconfig in votequorum.c.
-QuorumOptions read_quorum_options(CmapReader& cmap) {
+QuorumOptions read_quorum_options(CmapReader& cmap, const std::vector<ListedNode>& nodes) {
   const auto is_on = [&](const char* key) { return cmap.number(key).value_or(0) != 0; };
   QuorumOptions options{.lists_this_node = cmap.number("nodelist.local_node_pos").has_value(),
                         .expected_votes_tracking = is_on("quorum.expected_votes_tracking"),
@@ -268,10 +301,11 @@ QuorumOptions read_quorum_options(CmapReader& cmap) {
   if (const auto waits = cmap.number("quorum.wait_for_all")) {
     options.wait_for_all = *waits != 0;
   }
-  if (const auto node = cmap.text("quorum.auto_tie_breaker_node")) {
-    options.has_invalid_tie_breaker_node =
-        parse_tie_breaker(*node) == TieBreaker{.kind = TieBreaker::Kind::list, .list = {}};
-  }
+  const TieBreaker breaker =
+      parse_tie_breaker(cmap.text("quorum.auto_tie_breaker_node").value_or("lowest"));
+  options.has_invalid_tie_breaker_node =
+      breaker == TieBreaker{.kind = TieBreaker::Kind::list, .list = {}};
+  options.tie_breakers = tie_breakers_among(nodes, breaker);
   return options;
 }
 
@@ -298,7 +332,11 @@ Shared<RunningConfiguration> read_running_configuration(CmapReader& cmap, Genera
       .last_reload_succeeded = read_last_reload(cmap)};
   if (const auto status = cmap.text_of_any("config.reload_status");
       !status || status == std::to_string(CS_OK)) {
-    running.quorum = read_quorum_options(cmap);
+    for (const std::string& prefix : node_prefixes(cmap)) {
+      running.nodes.push_back(read_listed_node(cmap, generation, prefix));
+    }
+    running.listed_twice = find_listed_twice(running.nodes);
+    running.quorum = read_quorum_options(cmap, running.nodes);
     running.links = read_link_count(cmap);
     running.configured_token = cmap.duration<milliseconds>("totem.token");
     running.crypto = read_crypto(cmap, generation);

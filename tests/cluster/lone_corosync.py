@@ -14,12 +14,15 @@ START_SECONDS = 20
 
 
 @contextlib.contextmanager
-def started(lab, node, conf):
-    """Starts corosync. Yields its lab.Status once it answers, or its exit status if it refuses to start."""
+def started(lab, node, conf, host_name=None):
+    """Starts corosync. Yields its lab.Status once it answers, or its exit status if it refuses to start.
+
+    Without `host_name`, it has that of this machine, and finds its entry of the node list by its address."""
     file = lab.etc(node) / 'corosync.conf'
     original = file.read_text()
     file.write_text(conf)
-    process = subprocess.Popen(lab.command(node, 'corosync', '-f'), stdin=subprocess.DEVNULL,
+    named = ('unshare', '--uts', 'sh', '-c', 'hostname "$0" && exec "$@"', host_name)
+    process = subprocess.Popen(lab.command(node, *(named if host_name else ()), 'corosync', '-f'), stdin=subprocess.DEVNULL,
                                stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     try:
         yield wait_until(lambda: process.poll() or lab.status(node), START_SECONDS,

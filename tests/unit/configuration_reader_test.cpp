@@ -323,6 +323,11 @@ TEST_F(ConfigurationReaderTest, ReadsAllFieldsOfTheRunningConfiguration) {
                               .allow_downscale = true,
                               .has_device = true,
                               .device_votes = 4},
+      .nodes = {{.id = id(1),
+                 .name = "alpha",
+                 .links = {{0, "10.0.0.1"}, {1, "10.1.0.1"}, {7, "10.7.0.1"}}},
+                {.id = id(2), .name = "beta", .links = {{0, "10.0.0.2"}}},
+                {.id = id(3), .name = "gamma", .links = {{0, "10.0.0.3"}}}},
       .links = 3,
       .configured_token = 1000ms,
       .crypto = Crypto{.model = "nss", .cipher = "aes256", .hash = "sha256"},
@@ -330,6 +335,40 @@ TEST_F(ConfigurationReaderTest, ReadsAllFieldsOfTheRunningConfiguration) {
       .consensus_timeout = 1980ms,
       .last_reload_succeeded = true};
   EXPECT_EQ(*reader_.cluster({}).running, expected);
+}
+
+TEST_F(ConfigurationReaderTest, KeepsWhatTheNodeListHasTwice) {
+  fake_corosync::change(
+      [](Cluster& cluster) { cluster.cmap["nodelist.node.2.nodeid"] = std::uint32_t{1}; });
+  const ListedTwice expected{.kind = ListedTwice::Kind::id, .value = "1"};
+  EXPECT_EQ(reader_.cluster({}).running->listed_twice, expected);
+}
+
+TEST_F(ConfigurationReaderTest, OnlyHostNamesGetTheAddressesOfTheFirstJoin) {
+  fake_corosync::change([](Cluster& cluster) {
+    cluster.cmap["nodelist.node.0.ring3_addr"] = "alpha";
+    cluster.cmap["runtime.members.1.ip"] = "r(0) ip(127.0.0.1) r(1) ip(127.0.1.1) ";
+  });
+  using Links = std::vector<ListedLink>;
+  EXPECT_EQ(reader_.cluster({}).running->nodes.at(0).links,
+            (Links{{0, "10.0.0.1"}, {3, "alpha", "127.0.1.1"}}));
+  fake_corosync::change([](Cluster& cluster) { cluster.cmap["nodelist.node.0.ring1_addr"] = "a"; });
+  EXPECT_EQ(reader_.cluster({}).running->nodes.at(0).links,
+            (Links{{0, "10.0.0.1"}, {1, "a"}, {3, "alpha"}}));
+}
+
+TEST_F(ConfigurationReaderTest, TieBreakersArePositionsInTheNodeList) {
+  using Positions = std::vector<std::size_t>;
+  const auto positions = [&](const char* nodes) {
+    fake_corosync::change([&](Cluster& cluster) {
+      cluster.cmap["nodelist.node.0.nodeid"] = std::uint32_t{9};
+      cluster.cmap["quorum.auto_tie_breaker_node"] = nodes;
+    });
+    return reader_.cluster({}).running->quorum.value_or(QuorumOptions{}).tie_breakers;
+  };
+  EXPECT_EQ(positions("lowest"), Positions{1});
+  EXPECT_EQ(positions("highest"), Positions{0});
+  EXPECT_EQ(positions("3 7 3 9"), (Positions{2, 0}));
 }
 
 TEST_F(ConfigurationReaderTest, TheRunningConfigurationIsReadAgainOnlyWhenItChanged) {

@@ -87,6 +87,7 @@ TEST(OptionsTest, ChecksAreIgnoredByName) {
             (decltype(checks::Policy::ignored){"even_votes", "single_link"}));
   EXPECT_EQ(complaint({"--config.ignore-check=links"}),
             "--config.ignore-check: \"links\" is not a check: use one of will_not_start, "
+            "node_listed_twice, loopback_address, "
             "option_disabled, slower_than_watchdog, consensus_too_short, two_node_with_more_nodes, "
             "qnetd_on_a_node, no_fault_tolerance, even_votes, device_does_not_fit, "
             "last_man_standing_unsafe, single_link, not_encrypted");

@@ -158,13 +158,14 @@ void PrintTo(const QuorumOptions& options, std::ostream* out) {
        << " two_node " << options.two_node << " wait_for_all " << text(options.wait_for_all)
        << " last_man_standing " << options.last_man_standing << " auto_tie_breaker "
        << options.auto_tie_breaker << " has_invalid_tie_breaker_node "
-       << options.has_invalid_tie_breaker_node << " allow_downscale " << options.allow_downscale
-       << " has_device " << options.has_device << " device_votes " << text(options.device_votes)
-       << "}";
+       << options.has_invalid_tie_breaker_node << " tie_breakers " << text(options.tie_breakers)
+       << " allow_downscale " << options.allow_downscale << " has_device " << options.has_device
+       << " device_votes " << text(options.device_votes) << "}";
 }
 
 void PrintTo(const RunningConfiguration& running, std::ostream* out) {
-  *out << "{quorum " << text(running.quorum) << " links " << text(running.links)
+  *out << "{quorum " << text(running.quorum) << " nodes " << running.nodes.size()
+       << " listed_twice " << running.listed_twice.has_value() << " links " << text(running.links)
        << " configured_token " << text(running.configured_token) << " crypto "
        << text(running.crypto) << " token_timeout " << text(running.token_timeout)
        << " consensus_timeout " << text(running.consensus_timeout) << " last_reload_succeeded "

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/node_list.h"
 #include "stories.h"
 
 namespace corosync_exporter::model {
@@ -29,6 +30,11 @@ struct Configured {
   Configured& nodes(std::vector<std::uint32_t> node_votes) {
     quorum.node_votes = std::move(node_votes);
     return *this;
+  }
+  Configured& listing(std::vector<ListedNode> entries) {
+    running.nodes = std::move(entries);
+    running.listed_twice = find_listed_twice(running.nodes);
+    return nodes(std::vector<std::uint32_t>(running.nodes.size(), 1));
   }
   Configured& with(bool QuorumOptions::*option) {
     quorum.*option = true;

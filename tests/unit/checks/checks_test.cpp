@@ -30,6 +30,16 @@ Configured unlisted() {
   cluster.quorum.lists_this_node = false;
   return cluster;
 }
+// Node 1 is alpha at 10.0.0.1 and 10.1.0.1.
+Configured beside(std::optional<NodeId> other, const std::string& name,
+                  std::vector<ListedLink> links) {
+  return Configured{}.listing(
+      {{.id = id(1), .name = "alpha", .links = {{0, "10.0.0.1"}, {1, "10.1.0.1"}}},
+       {.id = other, .name = name, .links = std::move(links)}});
+}
+Configured at(const std::string& first, const std::string& second) {
+  return Configured{}.listing({{.links = {{0, first}}}, {.links = {{0, second}}}});
+}
 Crypto plain(const std::string& hash = "none") {
   return {.model = "none", .cipher = "none", .hash = hash};
 }
@@ -75,6 +85,30 @@ std::vector<Case> cases() {
       {"will_not_start", three().with(tie_breaker).with(last_man).wait_for_all(true)},
       {"will_not_start",
        three().with(tie_breaker).with_device("lms", {})},  // corosync turns it off
+
+      {"node_listed_twice", beside(id(1), "alpha", {{0, "10.0.0.2"}}),
+       "will not start again, because the node list has the id 1 twice."},
+      {"node_listed_twice", beside(id(2), "alpha", {{0, "10.0.0.2"}}),
+       "may not come back after a restart, because the node list has the name alpha twice (ids 1 "
+       "and 2)."},
+      {"node_listed_twice", beside(id(2), "Alpha.example.org", {}), "name Alpha.example.org twice"},
+      {"node_listed_twice", beside(id(2), "beta", {{0, "alpha"}}), "name alpha twice"},
+      {"node_listed_twice", beside(id(2), "beta", {{0, "10.0.0.2"}, {1, "10.1.0.1"}}),
+       "address 10.1.0.1 twice"},
+      {"node_listed_twice", beside({}, "", {{0, "10.1.0.1"}}), "address 10.1.0.1 twice."},
+      {"node_listed_twice", at("fd00::1", "FD00:0::01"), "address fd00::1 twice"},
+      {"node_listed_twice", at("db.site1", "db.site2")},
+      {"node_listed_twice", at("10.0.0.1", "10.0.0.11")},
+      {"node_listed_twice", beside(id(2), "beta", {{0, "beta"}, {1, "beta"}})},
+
+      {"loopback_address", beside(id(2), "beta", {{0, "10.0.0.2"}, {1, "b", "127.0.1.1"}}),
+       "Link 1 of beta has the loopback address 127.0.1.1, so it connects no nodes. Corosync got "
+       "it for the name b. Give b its real address in /etc/hosts"},
+      {"loopback_address", at("127.0.0.1", "10.0.0.2"), "Set its ring0_addr"},
+      {"loopback_address", at("fd00::1", "0::1"), "address 0::1"},
+      {"loopback_address", at("127.example.org", "::11")},
+      {"loopback_address", beside(id(2), "beta", {{0, "beta", "10.0.0.2"}})},
+      {"loopback_address", three().listing({{.links = {{0, "127.0.0.1"}}}})},
 
       {"option_disabled", two().with(two_node).with(tie_breaker), "turns two_node off"},
       {"option_disabled", three().with(tie_breaker), "is odd (3)"},

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/format.h>
+
+#include "checks/conditions.h"
+#include "model/node_list.h"
+
+namespace corosync_exporter::checks {
+
+std::optional<Problem> node_listed_twice(const Facts& facts) {
+  const auto twice = listed_twice(facts.view);
+  if (!twice) {
+    return std::nullopt;
+  }
+  if (twice->kind == model::ListedTwice::Kind::id) {
+    // A reload removes the links to that id with either entry, although the other one remains.
+    return Problem{
+        .message = fmt::format("Corosync will not start again, because {}.", reason_of(*twice)),
+        .advice = fmt::format(
+            "Correct the file on all nodes, and restart the cluster. A reload may cut off node {}.",
+            twice->value)};
+  }
+  return Problem{
+      .message =
+          fmt::format("A node may not come back after a restart, because {}.", reason_of(*twice)),
+      .advice = "Correct or remove the wrong entry, and reload before any node restarts."};
+}
+
+std::optional<Problem> loopback_address(const Facts& facts) {
+  const auto found = facts.nodes > 1 ? loopback_link(facts.view) : std::nullopt;
+  if (!found) {
+    return std::nullopt;
+  }
+  const std::string message =
+      fmt::format("Link {} of {} has the loopback address {}, so it connects no nodes.",
+                  found->link, found->node, found->address);
+  if (found->configured == found->address) {
+    return Problem{.message = message,
+                   .advice = fmt::format("Set its ring{}_addr to an address that the other nodes "
+                                         "can reach, and restart corosync.",
+                                         found->link)};
+  }
+  return Problem{
+      .message = fmt::format("{} Corosync got it for the name {}.", message, found->configured),
+      .advice = fmt::format("Give {} its real address in /etc/hosts or in corosync.conf, and "
+                            "restart corosync on this node.",
+                            found->configured)};
+}
+
+}  // namespace corosync_exporter::checks

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "model/node_list.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <string_view>
+#include <utility>
+
+#include "model/qnetd_host.h"
+
+namespace corosync_exporter::model {
+namespace {
+
+using Kind = ListedTwice::Kind;
+
+// Corosync 3 takes the first entry whose name or ring0_addr is the machine's host name, with or
+// without its domain (find_local_node in totemconfig.c).
+bool has_name_of(const ListedNode& node, const ListedNode& other) {
+  return is_same_host(node.name, other.name) ||
+         std::ranges::any_of(node.links, [&](const ListedLink& link) {
+           return link.number == 0 && is_same_host(link.configured, other.name);
+         });
+}
+
+std::optional<ListedTwice> shared_by(const ListedNode& first, const ListedNode& second) {
+  if (first.id && first.id == second.id) {
+    return ListedTwice{.kind = Kind::id, .value = to_string(*first.id)};
+  }
+  const auto both = [&](Kind kind, const std::string& value) {
+    ListedTwice twice{.kind = kind, .value = value};
+    if (first.id && second.id) {
+      twice.ids = {*first.id, *second.id};
+    }
+    return twice;
+  };
+  if (has_name_of(first, second)) {
+    return both(Kind::name, second.name);
+  }
+  if (has_name_of(second, first)) {
+    return both(Kind::name, first.name);
+  }
+  for (const ListedLink& one : first.links) {
+    for (const ListedLink& other : second.links) {
+      if (is_same_host(one.configured, other.configured)) {
+        return both(Kind::address, one.configured);
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<ListedTwice> shared_in_knet(const View& view) {
+  std::map<std::string_view, NodeId> owners;
+  std::optional<ListedTwice> twice;
+  const auto add = [&](const std::string& address, NodeId id) {
+    const NodeId owner = owners.try_emplace(address, id).first->second;
+    if (owner != id && !address.empty() && !twice) {
+      twice = ListedTwice{.kind = Kind::address, .value = address, .ids = std::pair{owner, id}};
+    }
+  };
+  for (const auto& [id, node] : view.reachability()) {
+    for (const auto& [number, link] : node.links) {
+      if (const auto local = view.local_node()) {
+        add(link.local_address, *local);
+      }
+      add(link.remote_address, id);
+    }
+  }
+  return twice;
+}
+
+bool is_loopback(std::string_view host) {
+  if (host.find(':') != std::string_view::npos) {
+    return is_same_host(host, "::1");
+  }
+  return host.starts_with("127.") && host.find_first_not_of("0123456789.") == std::string::npos;
+}
+
+// knet's addresses are always current, but only corosync 3.1 reports them.
+const std::string& address_of(const View& view, const ListedNode& node, const ListedLink& link) {
+  const bool is_local = node.id == view.local_node();
+  for (const auto& [id, other] : view.reachability()) {
+    if (is_local || node.id == id) {
+      if (const auto found = other.links.find(link.number); found != other.links.end()) {
+        return is_local ? found->second.local_address : found->second.remote_address;
+      }
+    }
+  }
+  return link.resolved.empty() ? link.configured : link.resolved;
+}
+
+}  // namespace
+
+std::optional<ListedTwice> find_listed_twice(const std::vector<ListedNode>& nodes) {
+  std::optional<ListedTwice> worst;
+  for (std::size_t first = 0; first < nodes.size(); ++first) {
+    for (std::size_t second = first + 1; second < nodes.size(); ++second) {
+      const auto twice = shared_by(nodes[first], nodes[second]);
+      if (twice && (!worst || twice->kind < worst->kind)) {
+        worst = twice;
+      }
+    }
+  }
+  return worst;
+}
+
+std::optional<ListedTwice> listed_twice(const View& view) {
+  const RunningConfiguration* const running = view.running_configuration();
+  if (running == nullptr || running->nodes.empty()) {
+    return std::nullopt;
+  }
+  return running->listed_twice ? running->listed_twice : shared_in_knet(view);
+}
+
+std::string reason_of(const ListedTwice& twice) {
+  const char* const what = twice.kind == Kind::id     ? "id "
+                           : twice.kind == Kind::name ? "name "
+                                                      : "address ";
+  std::string reason = std::string{"the node list has the "} + what + twice.value + " twice";
+  if (twice.ids) {
+    reason += " (ids " + to_string(twice.ids->first) + " and " + to_string(twice.ids->second) + ")";
+  }
+  return reason;
+}
+
+std::optional<LoopbackLink> loopback_link(const View& view) {
+  const RunningConfiguration* const running = view.running_configuration();
+  if (running == nullptr) {
+    return std::nullopt;
+  }
+  for (const ListedNode& node : running->nodes) {
+    for (const ListedLink& link : node.links) {
+      if (const std::string& address = address_of(view, node, link); is_loopback(address)) {
+        return LoopbackLink{.node = node.name.empty() ? node.links.front().configured : node.name,
+                            .link = link.number,
+                            .configured = is_loopback(link.configured) ? address : link.configured,
+                            .address = address};
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace corosync_exporter::model

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// Mistakes in the node list that corosync accepts: entries that share what must be unique, and
+// loopback addresses.
+//
+// Pure. No name is resolved: the addresses of names are those that corosync reports.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/facts.h"
+#include "model/running_configuration.h"
+#include "model/view.h"
+
+namespace corosync_exporter::model {
+
+// Compares each pair of entries, so its result is kept in RunningConfiguration.
+[[nodiscard]] std::optional<ListedTwice> find_listed_twice(const std::vector<ListedNode>& nodes);
+
+// That result, or else an address that knet has for two nodes, however the list spells it. Empty
+// if there is neither, and while the configuration is unknown.
+[[nodiscard]] std::optional<ListedTwice> listed_twice(const View& view);
+
+// A clause that can follow "because", such as "the node list has the name node4 twice (ids 5 and
+// 4)". It contains text of corosync.conf.
+[[nodiscard]] std::string reason_of(const ListedTwice& twice);
+
+struct LoopbackLink {
+  std::string node{};  // its name
+  LinkNumber link = 0;
+  std::string configured{};  // a host name, or the same as `address`
+  std::string address{};
+};
+// The first link of the node list that has a loopback address on this machine.
+[[nodiscard]] std::optional<LoopbackLink> loopback_link(const View& view);
+
+}  // namespace corosync_exporter::model
