@@ -99,9 +99,12 @@ add_library(record STATIC
 target_link_libraries(record PUBLIC model PRIVATE fmt::fmt-header-only nlohmann_json::nlohmann_json)
 
 add_library(checks STATIC
+  checks/advice.cpp
   checks/node_checks.cpp
   checks/option_checks.cpp
   checks/review.cpp
+  checks/split_brain.cpp
+  checks/split_checks.cpp
   checks/table.cpp
   checks/totem_checks.cpp
   checks/vote_checks.cpp)

@@ -201,7 +201,8 @@ if(NOT COROSYNC_EXPORTER_SANITIZE MATCHES thread)
     TIMEOUT 1800)
   set_tests_properties(cluster_truth_random PROPERTIES LABELS cluster_thorough)
   set_tests_properties(cluster_crowds PROPERTIES LABELS long)
-  set_tests_properties(cluster_checks_at_start PROPERTIES LABELS long) # starts corosync 182 times
+  # These start corosync hundreds of times.
+  set_tests_properties(cluster_checks_at_start cluster_checks_in_splits PROPERTIES LABELS long TIMEOUT 1800)
 
   # No other test runs beside these: the length of each quorum loss must be correct within 50 ms, and hundreds of
   # slow clients use all of the CPU.

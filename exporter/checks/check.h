@@ -12,6 +12,7 @@
 #include <string>
 #include <string_view>
 
+#include "checks/split_brain.h"
 #include "model/facts.h"
 #include "model/running_configuration.h"
 #include "model/view.h"
@@ -25,9 +26,11 @@ enum class Severity { warning, info };
 struct Facts {
   const model::View& view;
   const model::RunningConfiguration& running;
-  const model::QuorumOptions* configured = nullptr;  // also null without a quorum provider
+  const QuorumSection* configured = nullptr;  // also null without a quorum provider
   const model::Votes* in_force = nullptr;
-  std::size_t nodes = 0;  // in the node list; without one, those that were seen
+  std::optional<Rules> next{};  // after a start; empty if unknown, or if corosync refuses it
+  std::optional<Rules> now{};   // in force; empty if unknown
+  std::size_t nodes = 0;        // in the node list; without one, those that were seen
   std::optional<std::chrono::milliseconds> watchdog_timeout{};
 };
 

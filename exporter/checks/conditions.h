@@ -11,9 +11,14 @@ namespace corosync_exporter::checks {
 // option_checks.cpp: the options of votequorum, and the quorum device
 [[nodiscard]] std::optional<Problem> will_not_start(const Facts& facts);
 [[nodiscard]] std::optional<Problem> option_disabled(const Facts& facts);
-[[nodiscard]] std::optional<Problem> two_node_with_more_nodes(const Facts& facts);
 [[nodiscard]] std::optional<Problem> qnetd_on_a_node(const Facts& facts);
 [[nodiscard]] std::optional<Problem> device_does_not_fit(const Facts& facts);
+
+// split_checks.cpp: options with which two parts can both have quorum
+[[nodiscard]] std::optional<Problem> expected_votes_too_low(const Facts& facts);
+[[nodiscard]] std::optional<Problem> two_node_with_more_nodes(const Facts& facts);
+[[nodiscard]] std::optional<Problem> two_node_without_wait_for_all(const Facts& facts);
+[[nodiscard]] std::optional<Problem> tie_breaker_unsafe(const Facts& facts);
 [[nodiscard]] std::optional<Problem> last_man_standing_unsafe(const Facts& facts);
 
 // node_checks.cpp: the entries of the node list

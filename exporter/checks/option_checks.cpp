@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "checks/advice.h"
 #include "checks/conditions.h"
 #include "model/qnetd_host.h"
 
@@ -14,54 +15,37 @@ namespace {
 
 using model::DisabledOption;
 using model::QuorumOptions;
-using model::Refusal;
 
-bool has_one_vote_each(const QuorumOptions& options) {
-  return std::ranges::all_of(options.node_votes, [](std::uint32_t votes) { return votes == 1; });
+// `is_on`: a reload has not turned the option off.
+std::string turns_off(std::string_view option, bool is_on, std::string_view reason) {
+  return fmt::format("{} {} off, because {}.",
+                     is_on ? "At its next start, corosync turns" : "Corosync turns", option,
+                     reason);
 }
 
-std::string remedy_for(Refusal refusal, const QuorumOptions& options) {
-  switch (refusal) {
-    case Refusal::no_expected_votes:
-      return "Add this node to the node list";
-    case Refusal::device_with_two_node:
-      return "Remove two_node or the device";
-    case Refusal::tie_breaker_with_last_man_standing:
-      return "Set wait_for_all: 1 or remove last_man_standing";
-    case Refusal::device_with_last_man_standing:
-      return "Remove last_man_standing or the device";
-    case Refusal::device_with_tie_breaker:
-      return "Remove auto_tie_breaker or the device";
-    case Refusal::device_with_allow_downscale:
-      return "Remove allow_downscale or the device";
-    case Refusal::expected_votes_without_device_votes:
-      return fmt::format("Set the device's votes or remove expected_votes: {}",
-                         options.expected_votes.value_or(0));
-    case Refusal::weighted_nodes_without_device_votes:
-      return "Set the device's votes or give each node one vote";
-    case Refusal::too_many_device_votes:
-      return fmt::format("Raise expected_votes ({}) or lower the device's votes ({})",
-                         options.expected_votes.value_or(0), options.device_votes.value_or(0));
-  }
-  return {};
-}
-
-Problem problem_of(DisabledOption disabled, const QuorumOptions& options) {
+Problem problem_of(DisabledOption disabled, const Facts& facts) {
+  const QuorumSection& section = *facts.configured;
+  const model::Votes in_force = facts.in_force != nullptr ? *facts.in_force : model::Votes{};
+  const std::string for_odd_votes =
+      turns_off("auto_tie_breaker", in_force.auto_tie_breaker,
+                fmt::format("the number of votes is odd ({}) and wait_for_all is off",
+                            listed_votes(section)));
   switch (disabled) {
     case DisabledOption::tie_breaker_for_its_node:
-      return {
-          .message =
-              "Corosync turns auto_tie_breaker off, because auto_tie_breaker_node is not valid.",
-          .advice = "Set it to lowest, highest or a list of node ids, and restart the cluster."};
+      return {.message = turns_off("auto_tie_breaker", in_force.auto_tie_breaker,
+                                   "auto_tie_breaker_node is not valid"),
+              .advice = advice_on(facts, {with_restart(steps::set_tie_breaker_node()),
+                                          steps::remove_tie_breaker()})};
     case DisabledOption::two_node_for_tie_breaker:
-      return {
-          .message = "Corosync turns two_node off, because auto_tie_breaker is configured, too.",
-          .advice = "Remove one of them."};
+      // Without the tie breaker, two_node would let both sides of a split keep their quorum.
+      return {.message =
+                  turns_off("two_node", in_force.two_node, "auto_tie_breaker is configured, too") +
+                  (starts_with_tie_breaker(section) ? "" : " " + for_odd_votes),
+              .advice = advice_on(facts, {steps::remove_two_node()})};
     case DisabledOption::tie_breaker_for_odd_votes:
-      return {.message = fmt::format("Corosync turns auto_tie_breaker off, because the number of "
-                                     "votes is odd ({}) and wait_for_all is not set.",
-                                     listed_votes(options)),
-              .advice = "Remove auto_tie_breaker, or set wait_for_all: 1 and restart the cluster."};
+      return {.message = for_odd_votes,
+              .advice = advice_on(
+                  facts, {steps::remove_tie_breaker(), with_restart(steps::set_wait_for_all())})};
   }
   return {};
 }
@@ -95,39 +79,46 @@ std::optional<Problem> blocked_until_restart(const QuorumOptions& options,
 }
 
 // The first two are the conditions of qdevice_net_algo_ffsplit_init in corosync-qdevice.
-std::optional<Problem> misfit_of_ffsplit(const QuorumOptions& options) {
+std::optional<Problem> misfit_of_ffsplit(const Facts& facts) {
+  const QuorumSection& options = *facts.configured;
   if (options.device_votes != 1U) {
     return Problem{.message = fmt::format(
                        "corosync-qdevice runs ffsplit only if the device's votes are set to 1, and "
                        "they are {}.",
                        options.device_votes ? std::to_string(*options.device_votes) : "not set"),
-                   .advice = "Set votes: 1 for the device."};
+                   .advice = advice_on(facts, {steps::set_device_votes(1)})};
   }
-  if (!has_one_vote_each(options)) {
+  if (!has_one_vote_each(options.node_votes)) {
     return Problem{
         .message = fmt::format("corosync-qdevice runs ffsplit only if each node has one "
                                "vote, and the {} nodes have {}.",
                                options.node_votes.size(), fmt::join(options.node_votes, ", ")),
-        .advice = "Give each node one vote."};
+        .advice = advice_on(facts, {steps::give_one_vote_each()})};
   }
   if (options.node_votes.size() % 2 == 1) {
     return Problem{.message = fmt::format("The device's algorithm ffsplit is meant for an even "
                                           "number of nodes, and this cluster has {}.",
                                           options.node_votes.size()),
-                   .advice = "Remove the device, add a node, or use the algorithm lms."};
+                   .advice = advice_on(facts, {steps::remove_device(), steps::add_node(),
+                                               steps::use_lms(options)})};
   }
   return std::nullopt;
 }
 
-std::optional<Problem> misfit_of_lms(const QuorumOptions& options) {
+std::optional<Problem> misfit_of_lms(const Facts& facts) {
+  const QuorumSection& options = *facts.configured;
+  const bool can_split = has_hazard(facts.next, Hazard::device_votes);
   const std::uint64_t votes = listed_votes(options);
   if (votes == 0 || !options.device_votes || *options.device_votes == votes - 1) {
     return std::nullopt;
   }
-  return Problem{.message = fmt::format("The device's algorithm lms needs one vote less than all "
-                                        "nodes together, which is {}, and the device has {}.",
-                                        votes - 1, *options.device_votes),
-                 .advice = fmt::format("Set votes: {} for the device.", votes - 1)};
+  return Problem{
+      .message = fmt::format(
+          "The device's algorithm lms needs one vote less than all "
+          "nodes together, which is {}, and the device has {}.{}",
+          votes - 1, *options.device_votes,
+          can_split ? " After a restart, two parts of the cluster can both have quorum." : ""),
+      .advice = advice_on(facts, {steps::set_device_votes(votes - 1)})};
 }
 
 }  // namespace
@@ -139,7 +130,8 @@ std::optional<Problem> will_not_start(const Facts& facts) {
   }
   return Problem{
       .message = fmt::format("Corosync will not start again, because {}.", reason_of(*refusal)),
-      .advice = remedy_for(*refusal, *facts.configured) + ", and reload before any node restarts."};
+      .advice = advice_on(facts, remedies_for(*refusal, *facts.configured)) +
+                " Reload before any node restarts."};
 }
 
 std::optional<Problem> option_disabled(const Facts& facts) {
@@ -147,21 +139,10 @@ std::optional<Problem> option_disabled(const Facts& facts) {
     return std::nullopt;  // will_not_start names the conflict
   }
   if (const auto disabled = disabled_at_start(*facts.configured)) {
-    return problem_of(*disabled, *facts.configured);
+    return problem_of(*disabled, facts);
   }
   return facts.in_force != nullptr ? blocked_until_restart(*facts.configured, *facts.in_force)
                                    : std::nullopt;
-}
-
-std::optional<Problem> two_node_with_more_nodes(const Facts& facts) {
-  if (facts.configured == nullptr || !facts.configured->two_node || facts.nodes <= 2) {
-    return std::nullopt;
-  }
-  return Problem{
-      .message = fmt::format("two_node is configured, but the cluster has {} nodes. With "
-                             "that option, a node that is cut off keeps its quorum.",
-                             facts.nodes),
-      .advice = "Remove two_node."};
 }
 
 std::optional<Problem> qnetd_on_a_node(const Facts& facts) {
@@ -184,30 +165,10 @@ std::optional<Problem> device_does_not_fit(const Facts& facts) {
   if (facts.configured == nullptr || device == nullptr || device->model != "net") {
     return std::nullopt;
   }
-  if (device->algorithm == "ffsplit" || device->algorithm.empty()) {  // the default
-    return misfit_of_ffsplit(*facts.configured);
+  if (facts.configured->is_ffsplit) {
+    return misfit_of_ffsplit(facts);
   }
-  return device->algorithm == "lms" ? misfit_of_lms(*facts.configured) : std::nullopt;
-}
-
-std::optional<Problem> last_man_standing_unsafe(const Facts& facts) {
-  const QuorumOptions* const options = facts.configured;
-  if (options == nullptr || !options->last_man_standing) {
-    return std::nullopt;
-  }
-  if (!has_one_vote_each(*options)) {
-    return Problem{.message = fmt::format("last_man_standing works only if each node has one vote, "
-                                          "and the {} nodes have {}.",
-                                          facts.nodes, fmt::join(options->node_votes, ", ")),
-                   .advice = "Give each node one vote, or remove last_man_standing."};
-  }
-  if (!waits_for_all(*options)) {
-    return Problem{.message =
-                       "last_man_standing is configured without wait_for_all. Nodes that start "
-                       "again may gain quorum while the last ones still have theirs.",
-                   .advice = "Set wait_for_all: 1, and restart the cluster."};
-  }
-  return std::nullopt;
+  return device->algorithm == "lms" ? misfit_of_lms(facts) : std::nullopt;
 }
 
 }  // namespace corosync_exporter::checks

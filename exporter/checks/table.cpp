@@ -39,6 +39,15 @@ constexpr auto table = std::to_array<Check>({
      .remedy = "Write the real address into `/etc/hosts` or into the node list, and restart "
                "corosync.",
      .source = "corosync.conf(5)"},
+    {.name = "expected_votes_too_low",
+     .severity = Severity::warning,
+     .find = expected_votes_too_low,
+     .finds =
+         "`expected_votes` is so far below the votes of the node list that two parts of the "
+         "cluster can both have quorum. While all nodes are present, corosync expects all their "
+         "votes. But a node that restarts while it is cut off expects only the configured ones.",
+     .remedy = "Remove `expected_votes`. Corosync then counts the votes of the node list.",
+     .source = "votequorum(5); `recalculate_quorum` in corosync's `exec/votequorum.c`"},
     {.name = "option_disabled",
      .severity = Severity::warning,
      .find = option_disabled,
@@ -72,10 +81,21 @@ constexpr auto table = std::to_array<Check>({
     {.name = "two_node_with_more_nodes",
      .severity = Severity::warning,
      .find = two_node_with_more_nodes,
-     .finds = "`two_node` is configured, and there are more than two nodes. Each part of one or "
+     .finds = "`two_node` is in force, or will be after a restart, and there are more than two "
+              "nodes. Each part of one or "
               "two nodes then needs only one vote, so both sides of a split can stay quorate.",
      .remedy = "Remove `two_node`.",
      .source = "votequorum(5); `calculate_quorum` in corosync's `exec/votequorum.c`"},
+    {.name = "tie_breaker_unsafe",
+     .severity = Severity::warning,
+     .find = tie_breaker_unsafe,
+     .finds = "`auto_tie_breaker` can give quorum to a part while the other one has it, too. That "
+              "happens after a restart if `auto_tie_breaker_node` lists several nodes and "
+              "`wait_for_all` is off. It also happens if the nodes have different votes with an "
+              "odd sum.",
+     .remedy = "For a list, set `wait_for_all: 1`. With different votes, give each node one vote "
+               "or remove `auto_tie_breaker`.",
+     .source = "`are_we_quorate` and `check_auto_tie_breaker` in corosync's `exec/votequorum.c`"},
     {.name = "qnetd_on_a_node",
      .severity = Severity::warning,
      .find = qnetd_on_a_node,
@@ -104,7 +124,8 @@ constexpr auto table = std::to_array<Check>({
      .find = device_does_not_fit,
      .finds = "The algorithm of the quorum device does not fit the cluster. `ffsplit` is meant for "
               "an even number of nodes, and corosync-qdevice runs it only if the device and each "
-              "node have exactly one vote. `lms` needs one vote less than all nodes together.",
+              "node have exactly one vote. `lms` needs one vote less than all nodes together; with "
+              "fewer, two parts may both have quorum after a restart.",
      .remedy = "Set the device's `votes` to 1 for `ffsplit`, and remove it for `lms`. With an odd "
                "number of nodes, remove the device or use `lms`.",
      .source = "corosync-qdevice(8)"},
@@ -114,6 +135,13 @@ constexpr auto table = std::to_array<Check>({
      .finds = "`last_man_standing` is configured without `wait_for_all`, or a node does not have "
               "exactly one vote.",
      .remedy = "Set `wait_for_all: 1` and give each node one vote, or remove `last_man_standing`.",
+     .source = "votequorum(5)"},
+    {.name = "two_node_without_wait_for_all",
+     .severity = Severity::info,
+     .find = two_node_without_wait_for_all,
+     .finds = "Two nodes have `two_node` and `wait_for_all: 0`. A node that restarts while it is "
+              "cut off has quorum at once, and may fence the other.",
+     .remedy = "Set `wait_for_all: 1`, unless a node must be able to start alone.",
      .source = "votequorum(5)"},
     {.name = "single_link",
      .severity = Severity::info,

@@ -2,30 +2,26 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <bitset>
-#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <vector>
 
+#include "checks/advice.h"
 #include "checks/conditions.h"
 #include "model/foretell.h"
 
 namespace corosync_exporter::checks {
 namespace {
 
-// votequorum keeps the required votes in one byte, so its rules do not hold for more votes.
-constexpr std::size_t most_required_votes = 255;
-
 // The cluster with all of its configured nodes. The votes of a quorum device are taken as cast, so
 // they are subtracted from the required ones. Empty without a complete node list.
 std::optional<model::Partition> whole_cluster(const Facts& facts) {
-  if (facts.configured == nullptr || facts.in_force == nullptr) {
+  if (facts.configured == nullptr || facts.in_force == nullptr || !facts.now) {
     return std::nullopt;
   }
   const std::uint64_t device = facts.in_force->qdevice.value_or(0);
-  const std::uint64_t expected = std::max<std::uint64_t>(
-      facts.configured->expected_votes.value_or(0), listed_votes(*facts.configured) + device);
+  const std::uint64_t expected =
+      std::max<std::uint64_t>(facts.now->expected, listed_votes(*facts.configured) + device);
   const std::uint64_t required = expected / 2 + 1;
   model::Partition whole;
   whole.expected = static_cast<std::uint32_t>(expected);
@@ -43,15 +39,6 @@ std::optional<model::Partition> whole_cluster(const Facts& facts) {
     return std::nullopt;
   }
   return whole;
-}
-
-// Whether some of the nodes together have exactly `votes`. REQUIRES: at most most_required_votes.
-bool can_add_up_to(const std::vector<std::uint32_t>& node_votes, std::size_t votes) {
-  std::bitset<most_required_votes + 1> sums{1};
-  for (const std::uint32_t own : node_votes) {
-    sums |= sums << own;
-  }
-  return sums.test(votes);
 }
 
 }  // namespace
@@ -76,23 +63,26 @@ std::optional<Problem> no_fault_tolerance(const Facts& facts) {
   const std::string who = !is_each             ? fmt::format("{}", fmt::join(needed, " or "))
                           : needed.size() == 2 ? "either node"
                                                : "any node";
-  const char* advice = "Add a node or a quorum device.";
-  if (facts.configured->expected_votes > all + facts.in_force->qdevice.value_or(0)) {
-    advice = "Remove expected_votes, which is more than all votes together.";
-  } else if (facts.nodes > 2) {
-    advice = "Give each node the same votes.";
+  std::vector<Step> remedies{steps::add_node(), steps::add_device()};
+  if (whole->expected > all + facts.in_force->qdevice.value_or(0)) {
+    remedies = {steps::remove_expected_votes()};
+  } else if (!has_one_vote_each(facts.configured->node_votes) && facts.nodes > 2) {
+    remedies = {steps::give_one_vote_each()};
+  } else if (facts.configured->has_device) {
+    remedies = {steps::add_node()};
   }
   return Problem{
       .message = fmt::format("The crash of {} costs the quorum, even if all {} nodes are "
                              "present: {} of {} votes are needed.",
                              who, facts.nodes, whole->expected / 2 + 1, whole->expected),
-      .advice = advice};
+      .advice = advice_on(facts, remedies)};
 }
 
 std::optional<Problem> even_votes(const Facts& facts) {
-  const model::QuorumOptions* const options = facts.configured;
+  const QuorumSection* const options = facts.configured;
   if (options == nullptr || facts.in_force == nullptr || options->has_device ||
-      facts.in_force->auto_tie_breaker || facts.in_force->two_node) {
+      facts.in_force->auto_tie_breaker || facts.in_force->two_node ||
+      has_hazard(facts.next, Hazard::expected_votes)) {
     return std::nullopt;
   }
   const bool has_node_list = !options->node_votes.empty();
@@ -107,7 +97,8 @@ std::optional<Problem> even_votes(const Facts& facts) {
       .message = fmt::format(
           "The cluster has {0} votes. If it splits into {1} and {1}, neither half has quorum.",
           votes, half),
-      .advice = "Add a quorum device or a node, or set auto_tie_breaker."};
+      .advice = advice_on(
+          facts, {steps::add_device(), steps::add_node(), with_restart(steps::set_tie_breaker())})};
 }
 
 }  // namespace corosync_exporter::checks

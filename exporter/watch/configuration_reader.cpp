@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <array>
+#include <cstddef>
+#include <iterator>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -324,6 +326,22 @@ std::optional<std::uint32_t> read_link_count(CmapReader& cmap) {
   return links > 0 ? std::optional{links} : std::nullopt;
 }
 
+// Without the line, it is the default of this version: the timeout in force, less what corosync has
+// added for each node after the second (totem_volatile_config_read in totemconfig.c).
+std::optional<std::chrono::milliseconds> read_configured_token(
+    CmapReader& cmap, const RunningConfiguration& running) {
+  using std::chrono::milliseconds;
+  constexpr milliseconds usual_coefficient{650};
+  if (const auto token = cmap.duration<milliseconds>("totem.token");
+      token || !running.token_timeout) {
+    return token;
+  }
+  const auto more_nodes = std::max(std::ssize(running.nodes) - 2, std::ptrdiff_t{0});
+  return *running.token_timeout -
+         more_nodes *
+             cmap.duration<milliseconds>("totem.token_coefficient").value_or(usual_coefficient);
+}
+
 Shared<RunningConfiguration> read_running_configuration(CmapReader& cmap, Generation generation) {
   using std::chrono::milliseconds;
   RunningConfiguration running{
@@ -338,7 +356,7 @@ Shared<RunningConfiguration> read_running_configuration(CmapReader& cmap, Genera
     running.listed_twice = find_listed_twice(running.nodes);
     running.quorum = read_quorum_options(cmap, running.nodes);
     running.links = read_link_count(cmap);
-    running.configured_token = cmap.duration<milliseconds>("totem.token");
+    running.configured_token = read_configured_token(cmap, running);
     running.crypto = read_crypto(cmap, generation);
   }
   return running;

@@ -22,8 +22,8 @@ def started(lab, node, conf, host_name=None):
     original = file.read_text()
     file.write_text(conf)
     named = ('unshare', '--uts', 'sh', '-c', 'hostname "$0" && exec "$@"', host_name)
-    process = subprocess.Popen(lab.command(node, *(named if host_name else ()), 'corosync', '-f'), stdin=subprocess.DEVNULL,
-                               stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+    process = subprocess.Popen(lab.command(node, *(named if host_name else ()), 'corosync', '-f'),
+                               stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     try:
         yield wait_until(lambda: process.poll() or lab.status(node), START_SECONDS,
                          'corosync answers or ends', pause=0.05)

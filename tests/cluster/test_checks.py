@@ -44,6 +44,7 @@ class LoneCase(case.ClusterCase):
 class EachCheck(LoneCase):
     def test_reports_its_configuration_and_not_the_neighbouring_one(self):
         # test_checks_at_start.py has will_not_start, with which corosync cannot start.
+        # test_checks_of_nodes.py has the checks of the node list.
         for check, severity, reported, neighbour in (
                 ('option_disabled', 'warning', conf(3, quorum={'auto_tie_breaker': 1}),
                  conf(3, quorum={'auto_tie_breaker': 1, 'wait_for_all': 1})),
@@ -53,6 +54,13 @@ class EachCheck(LoneCase):
                  conf(5, totem={'token': 5001})),
                 ('two_node_with_more_nodes', 'warning', conf(3, quorum={'two_node': 1}),
                  conf(2, quorum={'two_node': 1})),
+                ('expected_votes_too_low', 'warning', conf(5, quorum={'expected_votes': 3}),
+                 conf(5, quorum={'expected_votes': 4})),
+                ('tie_breaker_unsafe', 'warning',
+                 conf(4, quorum={'auto_tie_breaker': 1, 'auto_tie_breaker_node': '3 1'}),
+                 conf(4, quorum={'auto_tie_breaker': 1, 'auto_tie_breaker_node': '3'})),
+                ('two_node_without_wait_for_all', 'info', conf(2, quorum={'two_node': 1, 'wait_for_all': 0}),
+                 conf(2, quorum={'two_node': 1, 'wait_for_all': 1})),
                 ('qnetd_on_a_node', 'warning', conf(2, device=device(host='10.77.1.2', votes=1)),
                  conf(2, device=device(host='10.77.1.20', votes=1))),
                 ('no_fault_tolerance', 'info', conf(3, votes={3: 3}), conf(4, votes={3: 2})),
@@ -77,6 +85,34 @@ class EachCheck(LoneCase):
         self.assertEqual(self.found(slow, '--fencing.watchdog-timeout=0'), {'single_link': 'info'})
         self.assertEqual(self.found(slow, WATCHDOG, '--config.ignore-check=single_link'),
                          {'slower_than_watchdog': 'warning'})
+
+
+class Defaults(LoneCase):
+    def test_writing_them_into_the_file_changes_no_finding(self):
+        token = {'token': None}
+        with lone_corosync.started(self.lab, 1, conf(2, totem=token)):
+            default_token = int(self.lab.cmap(1)['runtime.config.totem.token'])  # it differs between versions
+        switches = dict.fromkeys(('two_node', 'last_man_standing', 'auto_tie_breaker', 'allow_downscale',
+                                  'expected_votes_tracking'), 0) | {'auto_tie_breaker_node': 'lowest'}
+        seen = set()
+        for nodes, totem, quorum, arbiter, arbiter_defaults in (
+                (2, {}, {'two_node': 1}, None, None),
+                (3, {'consensus': default_token + 700}, {}, None, None),
+                (5, {'consensus': default_token * 6 // 5}, {'last_man_standing': 1}, None, None),
+                (4, {}, {'expected_votes': 2}, None, None),
+                (3, {}, {}, {'votes': 1, 'net': {'host': 'arbiter'}}, device(host='arbiter', votes=1)),
+                (3, {}, {}, device('lms'), device('lms', votes=2, timeout=10000, sync_timeout=30000))):
+            with self.subTest(nodes=nodes, totem=totem, quorum=quorum, device=arbiter):
+                expected = nodes + (arbiter_defaults or {}).get('votes', 0)
+                found = self.found(conf(nodes, totem=token | totem, quorum=quorum, device=arbiter), WATCHDOG)
+                self.assertEqual(found, self.found(conf(
+                    nodes, totem={'token': default_token, 'token_coefficient': 650} | totem,
+                    votes=dict.fromkeys(range(1, nodes + 1), 1), device=arbiter_defaults,
+                    quorum=switches | {'expected_votes': expected, 'wait_for_all': quorum.get('two_node', 0)} | quorum,
+                ), WATCHDOG))
+                seen |= found.keys()
+        self.assertEqual(seen, {'consensus_too_short', 'last_man_standing_unsafe', 'expected_votes_too_low',
+                                'device_does_not_fit'})
 
 
 class Vendors(LoneCase):
@@ -116,6 +152,16 @@ class Vendors(LoneCase):
 
     def test_crm_cluster_init_up_to_version_4_3(self):
         self.assert_no_warning(self.CRMSH | {'consensus': 6000, 'crypto_hash': 'sha1'}, expected_votes=True)
+
+    def test_the_other_quorum_options_of_these_tools(self):
+        for name, text in (
+                ('the first node of crm cluster init', conf(1, quorum={'expected_votes': 1, 'two_node': 0})),
+                ('pcs stonith sbd enable', conf(2, quorum={'auto_tie_breaker': 1})),
+                ('pcs quorum device add', conf(4, device=device('lms'))),
+                ('pvecm qdevice setup', conf(4, device=device(votes=1))),
+                ('pvecm qdevice setup --force', conf(3, device=device('lms', votes=2)))):
+            with self.subTest(name):
+                self.assertNotIn('warning', self.found(text, WATCHDOG).values())
 
     def test_suse_on_azure(self):
         self.assert_no_warning(self.CRMSH | PLAIN | {'token': 30000, 'consensus': 36000, 'transport': 'udpu'},

@@ -1,17 +1,18 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""will_not_start and option_disabled against corosync itself. Node 1 reloads each configuration, and its exporter
-says what a restart will do. Node 2 is cut off, and really starts with that configuration."""
+"""will_not_start, option_disabled and expected_votes_too_low against corosync itself. Node 1 reloads each
+configuration, and its exporter says what a restart will do. Node 2 is cut off, and really starts with it."""
 
 import collections
 import itertools
+import random
 
 import case
 import lone_corosync
 from lab import Status, corosync_conf
 from waiting import wait_until
 
-CHECKS = {'will_not_start', 'option_disabled'}
+CHECKS = {'will_not_start', 'option_disabled', 'expected_votes_too_low'}
 VOTEQUORUM_FAILED = 20  # corosync's exit status
 SWITCHES = ('two_node', 'last_man_standing', 'auto_tie_breaker', 'allow_downscale')
 
@@ -28,6 +29,14 @@ def option_combinations():
         # Only two_node makes a difference between wait_for_all: 0 and no such line.
         if waits != 0 or 'two_node' in quorum:
             yield nodes, {'quorum': quorum | ({} if waits is None else {'wait_for_all': waits}), 'device': arbiter}
+
+
+def with_expected_votes(combinations):
+    """Each with a seeded value, from 1 to one more than the nodes have."""
+    seeded = random.Random(1)
+    for nodes, changes in combinations:
+        quorum = changes['quorum'] | {'expected_votes': seeded.randint(1, nodes + 1)}
+        yield nodes, {'quorum': quorum, 'device': changes['device'] and device(votes=1)}
 
 
 def vote_combinations():
@@ -49,14 +58,19 @@ class AtStart(case.ClusterCase):
                 self.assertEqual(status, VOTEQUORUM_FAILED)
                 return {'will_not_start'}
         is_off = any(quorum.get(name) and flag not in status.flags for name, flag in case.FLAGS.items())
-        return {'option_disabled'} if is_off else set()
+        # The other nodes would start alone in the same way.
+        expects_only_itself = status.quorate and status.expected == 1
+        found = {'option_disabled': is_off, 'expected_votes_too_low': expects_only_itself}
+        return {check for check, is_found in found.items() if is_found}
 
     def reload(self, conf):
         (self.lab.etc(1) / 'corosync.conf').write_text(conf)
         wait_until(lambda: self.lab.run(1, 'corosync-cfgtool', '-R') is not None, case.RETURN_SECONDS, 'it reloads')
 
     def assert_finds(self, exporter, expected):
-        wait_until(lambda: lone_corosync.findings(exporter.page()).keys() & CHECKS == expected, case.POLL_SECONDS,
+        # A start alone can prove a split brain, but not rule one out; test_checks_in_splits.py has real splits.
+        judged = CHECKS - {'expected_votes_too_low'} | expected
+        wait_until(lambda: lone_corosync.findings(exporter.page()).keys() & judged == expected, case.POLL_SECONDS,
                    f'the exporter finds {expected or "neither"}')
 
     def test_the_checks_say_what_a_restart_does(self):
@@ -65,7 +79,8 @@ class AtStart(case.ClusterCase):
         self.addCleanup(self.reload, self.lab.conf())
         exporter = self.start_exporter(1, '--corosync.poll-interval=100ms')
         outcomes = collections.Counter()
-        for version, (nodes, changes) in enumerate([*option_combinations(), *vote_combinations()], 1):
+        combinations = [*option_combinations(), *with_expected_votes(option_combinations()), *vote_combinations()]
+        for version, (nodes, changes) in enumerate(combinations, 1):
             with self.subTest(nodes=nodes, **changes):
                 conf = corosync_conf(nodes, totem={'config_version': version}, **changes)
                 self.reload(conf)

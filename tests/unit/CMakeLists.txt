@@ -146,6 +146,13 @@ add_unit_tests(checks_tests
 target_compile_definitions(checks_tests PRIVATE
   CHECKS_DOCUMENT="${PROJECT_SOURCE_DIR}/docs/checks.md")
 
+add_unit_tests(every_configuration_tests OPTIMISED
+  SOURCES checks/every_configuration_test.cpp
+  LIBRARIES checks chronicle)
+add_test(NAME every_configuration_and_reload COMMAND nice $<TARGET_FILE:every_configuration_tests>)
+set_tests_properties(every_configuration_and_reload PROPERTIES
+  LABELS long ENVIRONMENT EVERY_CLUSTER=1 TIMEOUT 1800)
+
 add_unit_tests(exposition_tests
   SOURCES
     families_test.cpp

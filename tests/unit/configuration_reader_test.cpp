@@ -337,6 +337,17 @@ TEST_F(ConfigurationReaderTest, ReadsAllFieldsOfTheRunningConfiguration) {
   EXPECT_EQ(*reader_.cluster({}).running, expected);
 }
 
+TEST_F(ConfigurationReaderTest, TheDefaultTokenFollowsFromTheOneInForce) {
+  fake_corosync::change([](Cluster& cluster) {
+    cluster.cmap.erase("totem.token");
+    cluster.cmap["runtime.config.totem.token"] = std::uint32_t{3650};
+  });
+  EXPECT_EQ(reader_.cluster({}).running->configured_token, 3000ms);
+  fake_corosync::change(
+      [](Cluster& cluster) { cluster.cmap["totem.token_coefficient"] = std::uint32_t{150}; });
+  EXPECT_EQ(reader_.cluster({}).running->configured_token, 3500ms);
+}
+
 TEST_F(ConfigurationReaderTest, KeepsWhatTheNodeListHasTwice) {
   fake_corosync::change(
       [](Cluster& cluster) { cluster.cmap["nodelist.node.2.nodeid"] = std::uint32_t{1}; });

@@ -85,12 +85,13 @@ TEST(OptionsTest, ChecksAreIgnoredByName) {
       options({"--config.ignore-check=single_link", "--config.ignore-check", "even_votes"});
   EXPECT_EQ(given.check_policy.ignored,
             (decltype(checks::Policy::ignored){"even_votes", "single_link"}));
-  EXPECT_EQ(complaint({"--config.ignore-check=links"}),
-            "--config.ignore-check: \"links\" is not a check: use one of will_not_start, "
-            "node_listed_twice, loopback_address, "
-            "option_disabled, slower_than_watchdog, consensus_too_short, two_node_with_more_nodes, "
-            "qnetd_on_a_node, no_fault_tolerance, even_votes, device_does_not_fit, "
-            "last_man_standing_unsafe, single_link, not_encrypted");
+  EXPECT_EQ(
+      complaint({"--config.ignore-check=links"}),
+      "--config.ignore-check: \"links\" is not a check: use one of will_not_start, "
+      "node_listed_twice, loopback_address, expected_votes_too_low, option_disabled, "
+      "slower_than_watchdog, consensus_too_short, two_node_with_more_nodes, tie_breaker_unsafe, "
+      "qnetd_on_a_node, no_fault_tolerance, even_votes, device_does_not_fit, "
+      "last_man_standing_unsafe, two_node_without_wait_for_all, single_link, not_encrypted");
 }
 
 TEST(OptionsTest, MayStopIsAboutThisNodeOrTheNamedNodes) {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -17,7 +18,7 @@ namespace corosync_exporter::model {
 
 // By default, a cluster in which no check finds anything.
 struct Configured {
-  QuorumOptions quorum{.node_votes = {1, 1, 1}, .lists_this_node = true};
+  QuorumOptions quorum{.node_votes = {1, 1, 1}, .lists_this_node = true, .tie_breakers = {0}};
   RunningConfiguration running{
       .links = 2,
       .configured_token = 3000ms,
@@ -26,6 +27,7 @@ struct Configured {
       .consensus_timeout = 4380ms};
   std::optional<DeviceConfiguration> device{};
   std::optional<Votes> in_force{};  // if empty, the configured options are in force
+  TieBreaker tie_breaker{};         // in force
 
   Configured& nodes(std::vector<std::uint32_t> node_votes) {
     quorum.node_votes = std::move(node_votes);
@@ -38,6 +40,10 @@ struct Configured {
   }
   Configured& with(bool QuorumOptions::*option) {
     quorum.*option = true;
+    return *this;
+  }
+  Configured& tie_breakers(std::vector<std::size_t> positions) {
+    quorum.tie_breakers = std::move(positions);
     return *this;
   }
   Configured& wait_for_all(bool waits) {
@@ -83,6 +89,7 @@ struct Configured {
                                .votes = quorum.node_votes[i]};
     }
     read.device = device;
+    read.rules.tie_breaker = tie_breaker;
     RunningConfiguration all = running;
     all.quorum = quorum;
     read.running = all;
@@ -92,6 +99,7 @@ struct Configured {
   // All nodes are members.
   [[nodiscard]] Story story() const {
     Votes all = in_force.value_or(Votes{.two_node = quorum.two_node,
+                                        .wait_for_all = waits_for_all(quorum),
                                         .last_man_standing = quorum.last_man_standing,
                                         .auto_tie_breaker = quorum.auto_tie_breaker});
     std::vector<NodeId> members;
@@ -101,7 +109,8 @@ struct Configured {
       all.present += quorum.node_votes[i];
     }
     if (quorum.has_device) {
-      all.qdevice = quorum.device_votes.value_or(all.present - 1);
+      const bool can_calculate = !quorum.expected_votes && all.present == members.size();
+      all.qdevice = quorum.device_votes.value_or(can_calculate ? all.present - 1 : 0);
     }
     all.expected =
         std::max(quorum.expected_votes.value_or(0), all.present + all.qdevice.value_or(0));
@@ -121,6 +130,7 @@ inline Story misconfigured() {
       .with_device("ffsplit", 1)
       .timeouts(3000ms, 3000ms, 3600ms)
       .links(1)
+      .still_in_force({.two_node = true})
       .story();
 }
 
