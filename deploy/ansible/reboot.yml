@@ -7,13 +7,15 @@
   serial: 1
   become: true
   gather_facts: false
+  vars:
+    exporter: http://localhost:10056  # as the node reaches it
   tasks:
     - name: Check that Pacemaker starts at boot
       ansible.builtin.command: systemctl is-enabled pacemaker  # noqa: command-instead-of-module
       changed_when: false
 
     - name: Wait until this node may stop
-      ansible.builtin.command: corosync-exporter-may-stop --strict --local
+      ansible.builtin.command: corosync-exporter-may-stop --strict --local --exporter {{ exporter | quote }}
       register: may_stop
       until: may_stop.rc == 0
       changed_when: false
@@ -29,7 +31,7 @@
 
     - name: Wait until all nodes are members again
       ansible.builtin.uri:
-        url: http://localhost:10056/api/v1/status
+        url: "{{ exporter }}/api/v1/status"
       register: cluster
       until: >-
         cluster.status == 200 and cluster.json.verdict == 'quorate'

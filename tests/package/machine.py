@@ -65,6 +65,13 @@ def build_portable():
     return next(PORTABLE.glob('*.rpm')), next(PORTABLE.glob('*.tar.gz'))
 
 
+def build_portable_deb(directory, version):
+    """Packages the last portable build as that version."""
+    _checked('cpack', '--config', PORTABLE / 'cmake' / 'CPackConfig.cmake', '-G', 'DEB', '-B', directory,
+             '-D', f'CPACK_DEBIAN_PACKAGE_VERSION={version}+portable')
+    return next(directory.glob('*.deb'))
+
+
 def build_rpm(directory, version):
     """Packages the last portable build as that version."""
     _checked('cpack', '--config', PORTABLE / 'cmake' / 'CPackConfig.cmake', '-G', 'RPM', '-B', directory,

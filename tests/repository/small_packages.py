@@ -9,10 +9,10 @@ from signed_site import run
 NAME = 'prometheus-corosync-exporter'
 
 
-def deb(directory, version, architecture='amd64', content='right'):
+def deb(directory, version, architecture='amd64', content='right', name=NAME):
     root = pathlib.Path(tempfile.mkdtemp(dir=directory))
     (root / 'DEBIAN').mkdir(mode=0o755)
-    (root / 'DEBIAN/control').write_text(f'Package: {NAME}\nVersion: {version}\nArchitecture: {architecture}\n'
+    (root / 'DEBIAN/control').write_text(f'Package: {name}\nVersion: {version}\nArchitecture: {architecture}\n'
                                          'Maintainer: Nobody <nobody@example.com>\nDescription: test\n')
     (root / 'content').write_text(content)
     run('dpkg-deb', '-Znone', '--build', root, f'{root}.deb')

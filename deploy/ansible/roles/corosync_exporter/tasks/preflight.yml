@@ -1,0 +1,102 @@
+# SPDX-License-Identifier: Apache-2.0
+# Changes nothing.
+---
+- name: Check the variables
+  ansible.builtin.assert:
+    that: not item.wrong
+    fail_msg: "{{ item.rule }}: {{ item.wrong | join(', ') }}"
+    quiet: true
+  loop_control:
+    label: "{{ item.rule }}"
+  loop:
+    - rule: The role has no such variable
+      wrong: >-
+        {{ query('varnames', '^corosync_exporter_')
+           | difference((lookup('file', role_path ~ '/meta/argument_specs.yml') | from_yaml).argument_specs.main.options | list) }}
+    - rule: corosync_exporter_flags takes only flags of the service, as --NAME=VALUE without spaces or quotes
+      wrong: "{{ corosync_exporter_flags | reject('match', _corosync_exporter_flag_pattern) | list if corosync_exporter_flags is not string
+        else ['a list of them'] }}"
+    - rule: corosync_exporter_web_listen_address must be HOST:PORT or :PORT
+      wrong: "{{ [corosync_exporter_web_listen_address | string] | reject('match', _corosync_exporter_address_pattern) | list }}"
+    - rule: corosync_exporter_target must be HOST:PORT
+      wrong: "{{ [corosync_exporter_target | default('a:1') | string] | reject('match', '[^/ ]+:[0-9]+$') | list }}"
+    - rule: corosync_exporter_repository must begin with https:// or http://
+      wrong: "{{ [corosync_exporter_repository] | select | reject('match', 'https?://') | list }}"
+    - rule: corosync_exporter_basic_auth_users needs a bcrypt hash, not a password, for
+      wrong: "{{ corosync_exporter_basic_auth_users | dict2items | rejectattr('value', 'match', '[$]2[aby][$].{56}$') | map(attribute='key') | list }}"
+    - rule: corosync_exporter_tls_server_config needs absolute paths
+      wrong: "{{ corosync_exporter_tls_server_config | dict2items | selectattr('key', 'search', '_file$') | map(attribute='value')
+        | reject('match', '/') | list }}"
+
+- name: Find out the node's system
+  ansible.builtin.setup:
+    gather_subset: ["!all", "!min", distribution, pkg_mgr]
+
+- name: Check that there is a package for the node
+  ansible.builtin.assert:
+    that:
+      - _corosync_exporter_manager in _corosync_exporter_source_files
+      - >-
+        corosync_exporter_repository | length > 0
+        or (corosync_exporter_package is file and corosync_exporter_package.endswith('.' ~ _corosync_exporter_format))
+    fail_msg: >-
+      The role needs apt, dnf or zypper, and a .{{ _corosync_exporter_format }} for this node. It has {{ _corosync_exporter_manager }}
+      and corosync_exporter_package={{ corosync_exporter_package }}. Run deploy/deb, or set that variable or corosync_exporter_repository.
+    quiet: true
+
+- name: Fetch the file that adds corosync_exporter_repository
+  ansible.builtin.uri:
+    url: "{{ _corosync_exporter_source_url }}"
+    return_content: true
+  register: _corosync_exporter_source
+  failed_when: _corosync_exporter_source.content | default('') is not search('(?m)^(Signed-By:|gpgcheck=1)')
+  check_mode: false
+  when: corosync_exporter_repository | length > 0
+
+- name: Look for corosync and the exporter
+  ansible.builtin.stat:
+    path: "{{ item }}"
+    get_checksum: false
+  loop:
+    - /etc/corosync/corosync.conf
+    - /usr/bin/corosync-exporter
+    - /etc/systemd/system/{{ _corosync_exporter_name }}.service
+  register: _corosync_exporter_files
+
+- name: Read the present flags
+  ansible.builtin.command: sed -n -e '1{/role corosync_exporter/q}' -e 's/^ *ARGS=//p' {{ _corosync_exporter_defaults_file }}  # noqa: command-instead-of-module
+  register: _corosync_exporter_own_flags
+  failed_when: false
+  changed_when: false
+  check_mode: false
+
+- name: Check the node
+  ansible.builtin.assert:
+    that: item.holds | bool
+    fail_msg: "{{ item.otherwise }}"
+    quiet: true
+  loop_control:
+    label: "{{ item.rule }}"
+  vars:
+    _corosync_exporter_own: "{{ _corosync_exporter_own_flags.stdout.replace('\"', '').replace(\"'\", '').split() }}"
+  loop:
+    - rule: It has corosync
+      holds: "{{ _corosync_exporter_files.results[0].stat.exists }}"
+      otherwise: There is no /etc/corosync/corosync.conf. The group corosync is only for nodes of a cluster.
+    - rule: The exporter is not from the archive
+      holds: "{{ not _corosync_exporter_files.results[2].stat.isreg | default(false) }}"
+      otherwise: "{{ _corosync_exporter_files.results[2].item }} would hide the package's unit. Run ./install --remove of the archive."
+    - rule: No flag gets lost
+      holds: "{{ _corosync_exporter_own is subset(_corosync_exporter_args + ['--web.listen-address=' ~ corosync_exporter_web_listen_address]) }}"
+      otherwise: >-
+        {{ _corosync_exporter_defaults_file }} has flags that the role would remove: {{ _corosync_exporter_own | join(' ') }}.
+        Put them into the role's variables, or remove them from that file.
+
+- name: Remember the results
+  ansible.builtin.set_fact:
+    _corosync_exporter_checked: true
+    _corosync_exporter_program: "{{ _corosync_exporter_files.results[1] }}"
+
+- name: Let the installed program check its settings
+  ansible.builtin.include_tasks: check_settings.yml
+  when: _corosync_exporter_program.stat.exists

@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: Apache-2.0
+---
+- name: Check the whole configuration
+  ansible.builtin.command:
+    argv: ["{{ corosync_prometheus_promtool }}", check, config, "{{ corosync_prometheus_config_file }}"]
+  changed_when: false
+  listen: Check and reload Prometheus
+
+- name: Reload Prometheus
+  ansible.builtin.systemd:
+    name: "{{ corosync_prometheus_service }}"
+    state: reloaded
+  listen: Check and reload Prometheus

@@ -1,0 +1,85 @@
+# SPDX-License-Identifier: Apache-2.0
+# Changes nothing.
+---
+- name: Check the variables
+  ansible.builtin.assert:
+    that: not item.wrong
+    fail_msg: "{{ item.rule }}: {{ item.wrong | join(', ') }}"
+    quiet: true
+  loop_control:
+    label: "{{ item.rule }}"
+  loop:
+    - rule: The role has no such variable
+      wrong: >-
+        {{ query('varnames', '^corosync_prometheus_')
+           | difference((lookup('file', role_path ~ '/meta/argument_specs.yml') | from_yaml).argument_specs.main.options | list) }}
+    - rule: The inventory needs hosts in the group
+      wrong: "{{ [] if groups.corosync | default([]) else ['corosync'] }}"
+    - rule: corosync_prometheus_config_file must be an absolute path
+      wrong: "{{ [corosync_prometheus_config_file] | reject('match', '/') | list }}"
+    - rule: corosync_prometheus_scrape_options must not set
+      wrong: "{{ corosync_prometheus_scrape_options | list | intersect(['job_name', 'file_sd_configs']) }}"
+
+- name: Make the rules for corosync_prometheus_job and corosync_prometheus_runbook_url
+  ansible.builtin.command:
+    argv:
+      - sh
+      - -c
+      - directory=$(mktemp -d) && trap 'rm -r "$directory"' EXIT && "$@" "$directory" && cat "$directory/$0"
+      - "{{ item }}"
+      - "{{ role_path }}/../../../prometheus/configure"
+      - --job={{ corosync_prometheus_job }}
+      - --runbook-url={{ corosync_prometheus_runbook_url }}
+    strip_empty_ends: false
+  loop: "{{ _corosync_prometheus_rule_files }}"
+  register: _corosync_prometheus_rules
+  delegate_to: localhost
+  become: false
+  vars:
+    ansible_become: false  # the inventory may set it for all hosts
+  changed_when: false
+  check_mode: false
+
+- name: Check that corosync_prometheus_service runs and can be reloaded  # noqa: command-instead-of-module
+  ansible.builtin.command:
+    argv: [systemctl, show, --property=ActiveState, --property=CanReload, "{{ corosync_prometheus_service }}"]
+  register: _corosync_prometheus_unit
+  failed_when: _corosync_prometheus_unit.stdout_lines | sort != ['ActiveState=active', 'CanReload=yes']
+  changed_when: false
+  check_mode: false
+
+- name: Read corosync_prometheus_config_file
+  ansible.builtin.slurp:
+    src: "{{ corosync_prometheus_config_file }}"
+  register: _corosync_prometheus_present
+
+- name: Add the rules and the job to a copy
+  ansible.builtin.set_fact:
+    _corosync_prometheus_edit: >-
+      {{ _corosync_prometheus_present.content | b64decode | corosync_prometheus_edit(
+           corosync_prometheus_config_file | dirname, _corosync_prometheus_job | combine(corosync_prometheus_scrape_options)) }}
+  no_log: true  # the file may contain passwords
+
+- name: Stop if that is not safe
+  ansible.builtin.fail:
+    msg: >-
+      {{ [corosync_prometheus_config_file ~ ' ' ~ _corosync_prometheus_edit.problem ~ '. Add these lines yourself, and run the playbook again:']
+         + _corosync_prometheus_edit.lines }}
+  when: _corosync_prometheus_edit.problem | length > 0
+
+# Beside the original, because it may have relative paths.
+- name: Check the copy with promtool
+  ansible.builtin.command:
+    argv:
+      - sh
+      - -c
+      - copy=$(mktemp "$1/.corosync.XXXXXX") && trap 'rm "$copy"' EXIT && cat >"$copy" && "$0" check config "$copy"
+      - "{{ corosync_prometheus_promtool }}"
+      - "{{ corosync_prometheus_config_file | dirname }}"
+    stdin: "{{ _corosync_prometheus_edit.text }}"
+  changed_when: false
+  check_mode: false
+
+- name: Remember that all is checked
+  ansible.builtin.set_fact:
+    _corosync_prometheus_checked: true

@@ -1,0 +1,218 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""deploy/ansible over SSH, on three booted nodes and Debian's Prometheus. The tests build on each other.
+
+Usage: long_playbook.py [UNITTEST-ARGUMENT...]
+"""
+
+import pathlib
+import re
+import shutil
+import signal
+import sys
+import tempfile
+import unittest
+
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / name)
+                for name in ('cluster', 'package', 'repository')]
+
+import machine
+import namespaces
+import small_packages
+from certificates import Authority, bcrypt
+from machine import PACKAGE, SERVICE
+from machine_case import DEFAULTS, FORMER
+from network import ADDRESSES, NODES, Network
+from playbook import ANSIBLE, Run
+from signed_site import Keyring, Site, run
+from waiting import wait_until
+
+CONFIG = '/etc/prometheus/prometheus.yml'
+OWN_LINE = '# {{ not a template }}\n'
+
+
+class PlaybookTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.package = machine.build_package(cls.work / 'deb')
+        cls.network = Network(cls.work)
+        cls.addClassCleanup(cls.network.down)
+        cls.machines, cls.monitor = cls.network.machines, cls.network.monitor
+        cls.inventory = cls.work / 'inventory'
+        cls.inventory.write_text(
+            '[corosync]\n' + ''.join(f'{name} ansible_host={ADDRESSES[name]} corosync_exporter_cluster=production\n'
+                                     for name in NODES)
+            + f'[prometheus]\nmonitor ansible_host={ADDRESSES["monitor"]}\n[all:vars]\nansible_user=root\n'
+            f'ansible_pipelining=true\nansible_ssh_private_key_file={cls.network.key}\n'
+            f'ansible_ssh_common_args="-o StrictHostKeyChecking=accept-new -o UserKnownHostsFile={cls.work}/hosts"\n')
+        cls.monitor.path(CONFIG).write_text(cls.monitor.path(CONFIG).read_text() + OWN_LINE)
+        cls.monitor.run('sh', '-c', f'chgrp prometheus {CONFIG} && chmod 640 {CONFIG}')
+        cls.corosyncs = cls.pids('corosync')
+
+        keyring = Keyring()
+        cls.addClassCleanup(keyring.close)
+        key = keyring.new_key('owner')
+        with namespaces.network_of(cls.monitor.pid):
+            cls.site = Site(cls.work / 'site', keyring, key, ADDRESSES['monitor'])
+        cls.addClassCleanup(cls.site.close)
+
+    def tearDown(self):
+        self.assertEqual(self.pids('corosync'), self.corosyncs, 'corosync must never be restarted')
+
+    @classmethod
+    def pids(cls, service):
+        return [cls.machines[name].property('MainPID', service) for name in NODES]
+
+    def files(self):
+        return {name: host.read('sh', '-c', 'find /etc /usr/bin -type f -printf "%p %T@\n" | sort')
+                for name, host in self.machines.items()}
+
+    def run_playbook(self, *arguments, **variables):
+        return Run(self.inventory, *arguments, prefix=self.network.prefix,
+                   **{'corosync_exporter_package': str(self.package)} | variables)
+
+    def assert_changes(self, hosts, *arguments, **variables):
+        before = self.files(), self.pids(SERVICE)
+        done = self.run_playbook(*arguments, **variables)
+        self.assertFalse(done.has_failed, done.output)
+        self.assertEqual(done.changed, set(hosts), done.output)
+        if not hosts or '--check' in arguments:
+            self.assertEqual((self.files(), self.pids(SERVICE)), before)
+
+    def assert_changes_once(self, hosts, *arguments, **variables):
+        self.assert_changes(hosts, '--check', '--diff', *arguments, **variables)
+        self.assert_changes(hosts, *arguments, **variables)
+        self.assert_changes([], *arguments, **variables)
+
+    def assert_stops(self, reason, *arguments, **variables):
+        before = self.files()
+        done = self.run_playbook(*arguments, **variables)
+        self.assertTrue(done.has_failed, done.output)
+        self.assertRegex(done.output, reason)
+        self.assertEqual(self.files(), before)
+
+    def wait_for_targets(self, job, scheme, port):
+        def are_up():
+            self.assertEqual(
+                {(target['scrapeUrl'], target['labels']['cluster'], target['scrapeInterval'], target['health'])
+                 for target in self.network.prometheus('targets')['activeTargets'] if target['labels']['job'] == job},
+                {(f'{scheme}://{ADDRESSES[name]}:{port}/metrics', 'production', '15s', 'up') for name in NODES})
+            return True
+        wait_until(are_up, 60, 'Prometheus scrapes all nodes')
+
+    def test_1_mistakes_stop_it_before_any_change(self):
+        self.assert_stops('corosync_exporter_package=/none.deb', corosync_exporter_package='/none.deb')
+        self.assert_stops('404', corosync_exporter_repository=self.site.url)
+        self.assert_stops('--runbook-url needs an address', corosync_prometheus_runbook_url='wiki')
+        self.assert_stops('field shceme not found', corosync_prometheus_scrape_options={'shceme': 'https'})
+        self.assert_stops('another job node.*Add these lines.*scrape_interval: 15s', corosync_prometheus_job='node')
+        self.machines['node2'].path(DEFAULTS).write_text('ARGS="--web.config.file=/etc/own.yml"\n')
+        self.assert_stops('would remove: --web.config.file=/etc/own.yml')
+        self.machines['node2'].path(DEFAULTS).unlink()
+
+    def test_2_from_nothing_to_an_alert(self):
+        lines = self.monitor.path(CONFIG).read_text().splitlines()
+        self.assert_changes_once(self.machines)
+        new_lines = self.monitor.path(CONFIG).read_text().splitlines()
+        self.assertEqual([line for line in new_lines if line in lines], lines)
+        self.assertEqual(self.monitor.read('stat', '--format=%G %a', CONFIG), 'prometheus 640')
+        self.wait_for_targets('corosync', 'http', 10056)
+        self.network.cut('node1')
+        self.addCleanup(self.network.heal, 'node1')
+        wait_until(lambda: any((alert['labels']['alertname'], alert['state']) == ('CorosyncQuorumLost', 'firing')
+                               for alert in self.network.prometheus('alerts')['alerts']), 180, 'the alert fires')
+
+    def test_3_the_program_checks_its_settings_before_any_change(self):
+        self.assert_stops('--log.level.*loud', corosync_exporter_flags=['--log.level=loud'])
+        self.assert_stops('/etc/shadow.*Permission denied',
+                          corosync_exporter_tls_server_config={'cert_file': '/etc/shadow', 'key_file': '/etc/shadow'})
+
+    def test_4_flags_https_passwords_and_the_runbook(self):
+        pair = Authority(self.work / 'authority').issue('server', 'rsa:2048')
+        for name in NODES:
+            for file, path in ((pair.certificate, '/etc/exporter.crt'), (pair.key, '/etc/exporter.key')):
+                self.machines[name].run('install', '-m', '644', self.machines[name].give(pathlib.Path(file)), path)
+        self.assert_changes_once(
+            self.machines, corosync_exporter_web_listen_address=':10057', corosync_exporter_flags=['--log.level=warn'],
+            corosync_exporter_tls_server_config={'cert_file': '/etc/exporter.crt', 'key_file': '/etc/exporter.key'},
+            corosync_exporter_basic_auth_users={'prometheus': bcrypt('right')},
+            corosync_prometheus_job='ha', corosync_prometheus_runbook_url='https://example.com/runbook.html',
+            corosync_prometheus_scrape_options={'scheme': 'https', 'tls_config': {'insecure_skip_verify': True},
+                                                'basic_auth': {'username': 'prometheus', 'password': 'right'}})
+        self.wait_for_targets('ha', 'https', 10057)
+        self.assertIn('https://example.com/runbook.html#corosyncdown', str(self.network.prometheus('rules')))
+        self.assertIn('--log.level=warn', self.machines['node1'].read('pgrep', '--list-full', 'corosync-export'))
+        self.assertEqual(self.monitor.read('curl', '-ksw', '%{http_code}', '-o/dev/null', 'https://node1:10057'), '401')
+
+    def test_5_an_exporter_without_corosync_is_reported(self):
+        node = self.machines['node3']
+        node.run('systemctl', 'stop', 'corosync')
+        done = self.run_playbook('--limit=node3')
+        node.run('systemctl', 'start', 'corosync')
+        self.corosyncs[2] = node.property('MainPID', 'corosync')
+        self.assertTrue(done.has_failed)
+        self.assertIn('The exporter is not ready', done.output)
+
+    def assert_installs_and_upgrades(self, name, former, newer, version, **variables):
+        node, limit = self.machines[name], f'--limit={name}'
+        variables['corosync_exporter_repository'] = self.site.url
+        shutil.rmtree(self.site.directory, ignore_errors=True)
+        self.site.add(former)
+        self.assert_changes_once([name], limit, **variables)
+        self.assertIn(FORMER, node.read(*version))
+        self.site.add(newer)
+        self.assert_changes([name], limit, corosync_exporter_state='latest', **variables)
+        self.assertNotIn(FORMER, node.read(*version))
+        self.assert_changes([], limit, corosync_exporter_state='latest', **variables)
+
+    def test_6_from_the_repository_with_apt(self):
+        self.machines['node1'].run('dpkg', '--purge', PACKAGE)
+        self.assert_installs_and_upgrades('node1', machine.build_package(self.work / 'former', FORMER), self.package,
+                                          ('dpkg-query', '--show', PACKAGE))
+
+    def test_7_with_dnf_and_zypper(self):
+        rpm, _ = machine.build_portable()
+        former = machine.build_rpm(self.work / 'former-rpm', FORMER)
+        required = [name for name in run('rpm', '--query', '--package', '--requires', rpm).stdout.splitlines()
+                    if not name.startswith(('rpmlib(', 'config('))]
+        provider = machine.build_provider(self.work / 'provider', [*required, 'system-release(releasever) = 9'])
+        for name, manager in (('node2', 'dnf'), ('node3', 'zypper')):
+            with self.subTest(manager):
+                node = self.machines[name]
+                node.run('dpkg', '--purge', PACKAGE)
+                node.run('mkdir', '-p', '/etc/rpm', '/etc/yum.repos.d', '/etc/zypp/repos.d')
+                node.path('/etc/rpm/macros').write_text('%_dbpath /var/lib/rpm\n')  # Debian has one for each user
+                node.run('rpm', '--install', node.give(provider))
+                self.assert_installs_and_upgrades(name, former, rpm, ('rpm', '--query', PACKAGE),
+                                                  _corosync_exporter_manager=manager)
+                node.run('sh', '-c', f'rpm --erase {PACKAGE} && rm -f /etc/*/corosync-*.repo /etc/zypp/*/*.repo')
+                self.assert_changes_once([name], f'--limit={name}', _corosync_exporter_manager=manager,
+                                         corosync_exporter_package=str(rpm))
+
+    def test_8_a_package_that_would_restart_corosync_is_refused(self):
+        package = small_packages.deb(self.work, '99', name='corosync')
+        self.assert_stops('apt would restart', '--limit=node1', corosync_exporter_package=str(package))
+
+    def test_9_rolling_reboots(self):
+        """With a restart of corosync in place of the reboot, and stand-ins for Pacemaker."""
+        self.assert_stops(r'(?s)starts at boot\] \**\nfatal: \[node1\](?!.*node2)', playbook='reboot.yml')
+        for name in NODES:
+            self.machines[name].path('/etc/systemd/system/pacemaker.service').write_text(
+                '[Service]\nExecStart=/bin/true\n[Install]\nWantedBy=multi-user.target\n')
+            self.machines[name].run('sh', '-c', 'systemctl enable pacemaker && ln -s /bin/true /usr/bin/crm_resource')
+        playbook = self.work / 'restart.yml'
+        playbook.write_text(re.sub(r'builtin.reboot:\n.*', 'builtin.command: systemctl restart corosync',
+                                   (ANSIBLE / 'reboot.yml').read_text()))
+        done = self.run_playbook(playbook=playbook)
+        self.corosyncs[:] = self.pids('corosync')
+        self.assertEqual((done.has_failed, done.changed), (False, set(NODES)), done.output)
+
+
+if __name__ == '__main__':
+    missing = [tool for tool in ('ansible-playbook', 'createrepo_c', 'micromamba') if not shutil.which(tool)]
+    if reason := machine.why_not() or (missing and f'{", ".join(missing)} missing'):
+        print(f'skipped: {reason}')
+        sys.exit(77)
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # also end the machines
+    unittest.main()

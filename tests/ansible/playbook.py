@@ -1,0 +1,24 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Runs a playbook of deploy/ansible."""
+
+import json
+import os
+import pathlib
+import re
+import subprocess
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+ANSIBLE = ROOT / 'deploy' / 'ansible'
+
+
+class Run:
+    def __init__(self, inventory, *arguments, playbook='site.yml', prefix=(), **variables):
+        home = inventory.parent / 'ansible'
+        done = subprocess.run(
+            [*prefix, 'ansible-playbook', '-i', inventory, '--extra-vars', json.dumps(variables), *arguments,
+             ANSIBLE / playbook],
+            env=os.environ | {'LC_ALL': 'C.UTF-8', 'ANSIBLE_HOME': str(home), 'ANSIBLE_NOCOLOR': '1',
+                              'ANSIBLE_SSH_CONTROL_PATH_DIR': str(home / 'ssh')},
+            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        self.output, self.has_failed = done.stdout, done.returncode != 0
+        self.changed = set(re.findall(r'^(\S+) +: ok=\d+ +changed=[1-9]', done.stdout, re.MULTILINE))
