@@ -25,6 +25,16 @@ TEST(FormatTest, ARecordOfVersion1OpensWhole) {
   EXPECT_EQ(found.gaps, 0);
 }
 
+// That release wrote it on a real cluster: a reboot, a sync that got stuck, a cut and a reset.
+TEST(FormatTest, ARecordOfTheRelease327f6bcLosesNothing) {
+  const std::filesystem::path directory{WRITTEN_BY_327F6BC};
+  const Found found = found_in(directory);
+  EXPECT_EQ(text_of(found.entries),
+            content_of(directory / "record-00000001.jsonl") +
+                content_of(directory / "record-00000002-after-reset.jsonl"));
+  EXPECT_THAT(kinds_in(found.entries), ::testing::Contains("sync_stuck"));
+}
+
 TEST(FormatTest, EachKindIsReadAsItWasWritten) {
   std::vector<RecordEntry> entries = entries_of_version_1();
   std::ranges::copy(entries_of_added_kinds(), std::back_inserter(entries));
