@@ -37,6 +37,7 @@ add_library(model STATIC
   model/running_configuration.cpp
   model/history.cpp
   model/record_entry.cpp
+  model/settlement.cpp
   model/symptoms.cpp
   model/timeline.cpp
   model/view.cpp)

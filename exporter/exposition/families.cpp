@@ -457,9 +457,13 @@ void history_families(const ClusterState& state, const FamilySink& sink) {
 void momentary_families(const ClusterState& state, SteadyTime now, Duration lost, const Self& self,
                         const FamilySink& sink) {
   add(sink, "corosync_quorum_lost_seconds_total", in_seconds(lost));
-  if (const auto quorate = View{state, now}.quorate()) {
+  const View view{state, now};
+  if (const auto quorate = view.quorate()) {
     const auto loss = *quorate ? std::nullopt : loss_so_far(state, now);
     add(sink, "corosync_quorum_loss_seconds", loss ? in_seconds(*loss) : 0);
+  }
+  if (const auto unsettled = view.is_settled() ? Duration::zero() : view.unsettled_for(now)) {
+    add(sink, "corosync_membership_unsettled_seconds", in_seconds(*unsettled));
   }
 
   Family ages{"corosync_exporter_source_age_seconds"};

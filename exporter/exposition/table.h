@@ -274,6 +274,14 @@ inline constexpr auto cluster_table = std::to_array<Description>({
      .help = "Whether a new ring has formed and corosync has not decided about its quorum yet.",
      .more = "Absent without a quorum provider.",
      .source = "the two callbacks' ring ids"},
+    {.name = "corosync_membership_unsettled_seconds",
+     .unit = "seconds",
+     .lifetime = Lifetime::present,
+     .help = "How long corosync has been without a working ring whose verdict it has announced; 0 "
+             "while it has one.",
+     .more = "Above 0, quorum, members and votes [may be out of date](#settled-membership). Absent "
+             "while there is no proof either way, and without a quorum provider.",
+     .source = "the callbacks, votequorum's newest ring, cmap `stats.srp.`"},
     {.name = "corosync_node_member",
      .labels = "node_id node",
      .unit = "0/1",

@@ -6,6 +6,8 @@
 #include <utility>
 #include <variant>
 
+#include "model/view.h"
+
 namespace corosync_exporter::model {
 namespace {
 
@@ -64,6 +66,7 @@ class Transition {
     const bool was_synced = is_synced(state_);
     state_.present->membership =
         Membership{.ring = event.ring, .members = std::move(event.members)};
+    state_.present->settlement.see_ring(event.ring, now_);
     tell_sync(was_synced);
     if (auto& last = state_.membership.last_ring; last != event.ring) {
       if (last) {
@@ -90,6 +93,7 @@ class Transition {
     }
     const bool was_synced = is_synced(state_);
     state_.present->verdict = Verdict{.quorate = event.quorate, .ring = event.ring};
+    state_.present->settlement.see_verdict(event.ring, now_);
     tell_sync(was_synced);
     QuorumHistory& history = state_.quorum;
     const bool flips = history.last_verdict && *history.last_verdict != event.quorate;
@@ -148,6 +152,21 @@ class Transition {
       tell_votes(*old, event.votes);
     }
     state_.present->votes = std::move(event.votes);
+  }
+
+  void operator()(const NewestRingRead& event) {
+    if (heard()) {
+      state_.present->settlement.see_newest_ring(event.ring, now_);
+    }
+  }
+
+  void operator()(const RingActivityRead& event) {
+    if (heard()) {
+      Present& present = *state_.present;
+      const auto token = present.running ? present.running->token_timeout : std::nullopt;
+      present.settlement.see_activity(event.activity, token.value_or(std::chrono::milliseconds{}),
+                                      now_);
+    }
   }
 
   void operator()(ConfigurationRead&& event) {
@@ -495,6 +514,34 @@ std::optional<Change> fall_silent(ClusterState& state, SteadyTime now) {
     return std::nullopt;
   }
   return Change{.kind = ChangeKind::fell_silent};
+}
+
+std::vector<Change> follow_settlement(ClusterState& state, SteadyTime now) {
+  const View view{state, now};
+  if (!view.is_up()) {
+    return {};
+  }
+  Present& present = *state.present;
+  const Settlement& settlement = present.settlement;
+  std::vector<Change> changes;
+  // Corosync announces a ring only late in its sync. A sync that waits for a quorum device is
+  // later.
+  const auto syncing_since = settlement.syncing_since();
+  if (!syncing_since) {
+    present.stuck_told = false;
+  } else if (present.membership->ring.sequence < settlement.newest_sequence() &&
+             now - *syncing_since >= slow_sync_from && !std::exchange(present.stuck_told, true)) {
+    changes.push_back({.kind = ChangeKind::sync_stuck, .lasted = now - *syncing_since});
+  }
+  if (!present.overdue_told && view.is_overdue(now)) {
+    present.overdue_told = settlement.unsettled_since();
+    changes.push_back(
+        {.kind = ChangeKind::membership_unsettled, .lasted = view.unsettled_for(now)});
+  } else if (present.overdue_told && view.is_settled()) {
+    const SteadyTime since = *std::exchange(present.overdue_told, std::nullopt);
+    changes.push_back({.kind = ChangeKind::membership_settled, .lasted = now - since});
+  }
+  return changes;
 }
 
 std::optional<Change> follow_clock(ClusterState& state, Moment now) {

@@ -24,6 +24,10 @@ namespace corosync_exporter::model {
 // regularly. It reports each silence once; the next word from corosync ends it.
 [[nodiscard]] std::optional<Change> fall_silent(ClusterState& state, SteadyTime now);
 
+// Returns a change if a change of the membership has lasted too long, or such a one has ended. Call
+// it after each event. It reports each once.
+[[nodiscard]] std::vector<Change> follow_settlement(ClusterState& state, SteadyTime now);
+
 // Returns a change if the system clock was set forward or back since the last call. Moments from
 // before that are then no longer valid for conversions.
 [[nodiscard]] std::optional<Change> follow_clock(ClusterState& state, Moment now);

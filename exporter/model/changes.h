@@ -3,6 +3,7 @@
 // record. Values without behaviour.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -38,6 +39,9 @@ enum class ChangeKind {
   expected_votes,     // `votes`: from, to
   clock_put_forward,  // `lasted`: by how much
   clock_put_back,     // `lasted`: by how much
+  sync_stuck,  // `lasted`: for at least this long, corosync has not announced totem's new ring
+  membership_unsettled,  // `lasted`: so far, which is longer than an ordinary change
+  membership_settled,    // `lasted`: in all; only after membership_unsettled
   // What corosync's counters reveal (symptoms.h):
   token_lost,           // `times`
   consensus_timed_out,  // `times`
@@ -48,7 +52,8 @@ enum class ChangeKind {
   slow_sync,            // `lasted`: from a new ring to its verdict
   reloaded,             // corosync.conf
   reload_failed,
-  sync_stuck,      // `lasted`: for at least this long, corosync has not announced totem's new ring
+  network_fault,  // corosync suspects a firewall or the network interface
+  network_fault_over,
   ring_faulty,     // `ring`: a redundant ring of corosync 2
   ring_recovered,  // `ring`
   // Only in the record:
@@ -58,6 +63,9 @@ enum class ChangeKind {
   host_reset,       // the same, but the machine booted afterwards
   entries_dropped   // `times`: the disk did not take them
 };
+
+// A sync usually takes milliseconds.
+inline constexpr std::chrono::seconds slow_sync_from{2};
 
 // How serious a change is, from good to critical.
 enum class Weight { good, info, warning, critical };

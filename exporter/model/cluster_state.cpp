@@ -56,7 +56,9 @@ bool is_current(const ClusterState& state, Source source, SteadyTime now) {
 
 Known known_at(const ClusterState& state, SteadyTime now) {
   const bool present = is_up(state, now);
+  const auto proven = present ? state.present->settlement.proven() : std::nullopt;
   return {.present = present,
+          .settled = proven && now - *proven <= state.stale_after,
           .votes = present && is_current(state, Source::votequorum, now),
           .configuration = present && is_current(state, Source::cmap, now),
           .reachability = present && is_current(state, Source::cfg, now)};

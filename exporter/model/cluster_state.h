@@ -21,6 +21,7 @@
 #include "base/time.h"
 #include "model/facts.h"
 #include "model/running_configuration.h"
+#include "model/settlement.h"
 #include "model/shared.h"
 
 namespace corosync_exporter::model {
@@ -43,6 +44,9 @@ struct Present {
   bool silence_told = false;  // fall_silent has reported the current silence
   std::optional<Membership> membership{};
   std::optional<Verdict> verdict{};  // always empty without a quorum provider
+  Settlement settlement{};
+  std::optional<SteadyTime> overdue_told{};  // the beginning of a change that was told as overdue
+  bool stuck_told = false;                   // of the current sync
   std::vector<NodeId> voters{};
   std::map<NodeId, std::string> device_infos{};  // texts that quorum devices publish
   Shared<Votes> votes{};
@@ -172,6 +176,7 @@ struct ClusterState {
 // Which parts of a state are valid at a given time. All other parts count as unknown.
 struct Known {
   bool present = false;  // values from callbacks
+  bool settled = false;  // there is recent proof that they still hold
   bool votes = false;    // values from readings
   bool configuration = false;
   bool reachability = false;

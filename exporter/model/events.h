@@ -56,6 +56,9 @@ struct DeviceInfoNotified {       // votequorum_qdevice_extra_info_fn_t
 struct VotesRead {
   Votes votes{};
 };
+struct NewestRingRead {  // votequorum knows a ring from the beginning of its sync
+  RingId ring{};
+};
 struct ConfigurationRead {  // cmap's icmap
   ClusterInfo info{};
   // runtime.votequorum.wait_for_all_status. With wait_for_all, corosync sets it whenever this node
@@ -80,6 +83,9 @@ struct LinkStatisticsRead {
 };
 struct TotemRead {
   Totem totem{};
+};
+struct RingActivityRead {  // also if the totem collector is off
+  RingActivity activity{};
 };
 
 // The source was read completely. On a new connection and after a failure, its values count only
@@ -109,10 +115,11 @@ struct Answered {
   SteadyTime at{};
 };
 
-using Event = std::variant<Connected, ConnectFailed, Disconnected, NodeListNotified, QuorumNotified,
-                           VotequorumNodeListNotified, VotequorumQuorumNotified,
-                           ExpectedVotesNotified, DeviceInfoNotified, VotesRead, ConfigurationRead,
-                           LocalNodeRead, ReachabilityRead, LinkStatisticsRead, TotemRead,
-                           SourceRead, ReadingFailed, ReadingInterrupted, CallCancelled, Answered>;
+using Event =
+    std::variant<Connected, ConnectFailed, Disconnected, NodeListNotified, QuorumNotified,
+                 VotequorumNodeListNotified, VotequorumQuorumNotified, ExpectedVotesNotified,
+                 DeviceInfoNotified, VotesRead, ConfigurationRead, LocalNodeRead, ReachabilityRead,
+                 LinkStatisticsRead, TotemRead, NewestRingRead, RingActivityRead, SourceRead,
+                 ReadingFailed, ReadingInterrupted, CallCancelled, Answered>;
 
 }  // namespace corosync_exporter::model

@@ -32,4 +32,19 @@ bool has_low_mtu(const LinkStatus& link) {
   return found_mtu(link) && is_fall(link.most_mtu_bytes, link.mtu_bytes);
 }
 
+std::optional<RingActivity> activity_of(const Totem& totem) {
+  const auto tokens = totem.received.find(TotemMessage::token);
+  const auto joins = totem.transmitted.find(TotemMessage::join);
+  const auto rings = totem.entered.find(TotemPhase::operational);
+  if (tokens == totem.received.end() || joins == totem.transmitted.end() ||
+      rings == totem.entered.end()) {
+    return std::nullopt;
+  }
+  return RingActivity{.tokens = tokens->second,
+                      .joins = joins->second,
+                      .rings = rings->second,
+                      .network_fault = totem.network_fault == true,
+                      .lag = totem.lag};
+}
+
 }  // namespace corosync_exporter::model

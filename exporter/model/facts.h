@@ -196,6 +196,15 @@ using RedundantRings = std::vector<RedundantRing>;  // by number
 // The totem protocol (cmap's stats.srp) and the corosync daemon.
 enum class TotemMessage { token, multicast, join, merge_detect, commit_token, token_hold_cancel };
 enum class TotemPhase { operational, gather, commit, recovery };
+// The counters of totem that show whether its ring works.
+struct RingActivity {
+  std::uint64_t tokens = 0;    // received
+  std::uint64_t joins = 0;     // sent: all the time while totem looks for a new ring, and only then
+  std::uint64_t rings = 0;     // formed
+  bool network_fault = false;  // corosync suspects one, also if only its multicasts fail
+  std::chrono::milliseconds lag{};  // how old they may be when they are read
+  bool operator==(const RingActivity&) const = default;
+};
 struct SchedulingPause {  // corosync did not run for about half of the token timeout, or longer
   SystemTime at{};
   Duration lasted{};
@@ -239,5 +248,7 @@ struct Totem {
   std::chrono::milliseconds lag{};  // how old the counters may be when they are read
   bool operator==(const Totem&) const = default;
 };
+// Empty if one of its counters is unknown.
+[[nodiscard]] std::optional<RingActivity> activity_of(const Totem& totem);
 
 }  // namespace corosync_exporter::model

@@ -250,7 +250,7 @@ std::optional<Cause> doubt_about(const Partition& partition, const Remaining& re
   if (std::ranges::any_of(partition.unreachable, remains)) {
     return Cause::unreachable;
   }
-  return std::nullopt;
+  return partition.is_proven ? std::nullopt : std::optional{Cause::no_proof};
 }
 
 bool was_interrupted(const View& view, Source source) {
@@ -364,9 +364,7 @@ std::variant<Partition, Cause> partition_of(const View& view) {
   if (view.quorate() != true) {
     return Cause::no_quorum;
   }
-  // While corosync cannot form a membership, the one that it reports may be old.
-  const Totem* const totem = view.totem();
-  if (view.syncing() == true || (totem != nullptr && totem->network_fault == true)) {
+  if (view.is_unsettled()) {
     return Cause::forming;
   }
   const Votes* const votes = view.votes();
@@ -386,6 +384,7 @@ std::variant<Partition, Cause> partition_of(const View& view) {
       .allow_downscale = votes->allow_downscale,
       .rules = view.quorum_rules(),
       .unlisted = unlisted_members(view),
+      .is_proven = view.is_settled(),
       .is_busy = was_interrupted(view, Source::votequorum) || was_interrupted(view, Source::cfg)};
   Partition::Device device{.votes = votes->qdevice.value_or(0),
                            .cast = view.device_cast().value_or(0)};

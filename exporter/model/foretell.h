@@ -49,7 +49,8 @@ struct Partition {
   // Members that are not in this node's node list. It cannot send to them, so the ring may hold
   // only through a node that stops.
   std::vector<NodeId> unlisted{};
-  // Signs that the membership may be old. Corosync drops a dead node only after the token and
+  bool is_proven = true;  // the membership is settled
+  // Signs that it has not been for long. Corosync drops a dead node only after the token and
   // consensus timeouts, which may be a minute.
   std::vector<NodeId> unreachable{};  // members to which no link is up
   bool is_busy = false;               // the last reading of votes or links got no answer
@@ -70,6 +71,7 @@ enum class Cause {
   forming,         // a new membership is forming
   not_read,        // the votes of this membership are not known yet
   busy,            // corosync did not answer the last reading, so it may hang
+  no_proof,        // that the membership is settled
   unreachable,     // a member that would remain may be gone already
   unknown_member,  // a member that would remain is not in the node list
   vote_missing,    // the quorum device votes on only some of the remaining nodes

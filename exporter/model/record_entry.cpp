@@ -56,9 +56,15 @@ std::string_view name_of(QuorumState state) {
 
 Stamp stamp_of(const ClusterState& state, SteadyTime now) {
   Stamp stamp{.at = on_clock(state.clock, now)};
-  if (const auto quorate = View{state, now}.quorate()) {
-    stamp.quorum = *quorate ? QuorumState::held : QuorumState::lost;
-    stamp.lost_for = *quorate ? std::nullopt : loss_so_far(state, now);
+  const View view{state, now};
+  if (const auto unsettled = view.unsettled_for(now); unsettled >= std::chrono::seconds{1}) {
+    stamp.unsettled_for = unsettled;
+  }
+  if (view.quorate() == false) {
+    stamp.quorum = QuorumState::lost;
+    stamp.lost_for = loss_so_far(state, now);
+  } else if (view.quorate() == true && !stamp.unsettled_for) {
+    stamp.quorum = QuorumState::held;
   }
   return stamp;
 }
@@ -67,17 +73,17 @@ Sample sample_of(const ClusterState& state, SteadyTime now) {
   const View view{state, now};
   Sample sample{
       .syncing = view.syncing() == true, .busy = is_busy(state), .links = worst_links(view)};
-  if (const Membership* const membership = view.membership()) {
-    sample.members = membership->members.size();
+  const Totem* const totem = view.totem();
+  sample.retransmits = totem != nullptr ? totem->retransmits : std::nullopt;
+  if (!view.is_settled()) {
+    return sample;
   }
-  if (const Votes* const votes = view.votes()) {
+  sample.members = view.membership()->members.size();
+  sample.token_interval = totem != nullptr ? totem->token_interval : std::nullopt;
+  if (const Votes* const votes = view.votes(); votes != nullptr && !view.are_votes_outdated()) {
     sample.votes_present = votes->present;
     sample.votes_required = votes->required;
     sample.votes_expected = votes->expected;
-  }
-  if (const Totem* const totem = view.totem()) {
-    sample.token_interval = totem->token_interval;
-    sample.retransmits = totem->retransmits;
   }
   return sample;
 }

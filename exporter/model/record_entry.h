@@ -34,6 +34,8 @@ struct Stamp {
   SystemTime at{};
   QuorumState quorum = QuorumState::unknown;
   std::optional<Duration> lost_for{};  // while it is lost, as far as observed
+  // From a second on. Quorum then does not count as held, whatever corosync last said.
+  std::optional<Duration> unsettled_for{};
   bool operator==(const Stamp&) const = default;
 };
 [[nodiscard]] Stamp stamp_of(const ClusterState& state, SteadyTime now);
@@ -45,7 +47,8 @@ struct Happened {
   bool operator==(const Happened&) const = default;
 };
 
-// The values of a moment. In calm it is empty, and only shows that the machine still ran.
+// The values of a moment. In calm it is empty, and only shows that the machine still ran. Members,
+// votes and the token's interval need a settled membership.
 struct Sample {
   struct Link {
     NodeId node{};

@@ -72,10 +72,6 @@ void Symptoms::see_ring(const NodeListNotified& event, const Present& before, St
   }
   has_new_ring_ = true;
   last_ring_ = now;
-  is_stuck_told_ = false;
-  // Without a quorum provider, no verdict follows.
-  sync_begun_ =
-      before.has_provider ? std::optional{std::min(sync_begun_.value_or(now), now)} : std::nullopt;
   if (!event.left.empty() && before.totem) {
     Departure departure = departure_.value_or(Departure{});
     departure.nodes.insert(event.left.begin(), event.left.end());
@@ -86,12 +82,10 @@ void Symptoms::see_ring(const NodeListNotified& event, const Present& before, St
 }
 
 void Symptoms::see_verdict(const QuorumNotified& event, const Present& before, SteadyTime now) {
-  if (!sync_begun_ || last_ring_ < sync_begun_ || before.membership->ring != event.ring) {
-    return;
-  }
-  if (const Duration lasted = now - *std::exchange(sync_begun_, std::nullopt);
-      lasted >= slow_sync_from) {
-    found_.push_back({.kind = ChangeKind::slow_sync, .lasted = lasted});
+  const auto since = before.settlement.syncing_since();
+  if (since && event.ring.sequence >= before.settlement.newest_sequence() &&
+      now - *since >= slow_sync_from) {
+    found_.push_back({.kind = ChangeKind::slow_sync, .lasted = now - *since});
   }
 }
 
@@ -158,15 +152,19 @@ void Symptoms::see_totem(const Totem& totem, const Present& before, SteadyTime n
   if (before.totem) {
     see_token(totem, *before.totem, now);
     see_pauses(totem, *before.totem);
-    see_unannounced_ring(totem, *before.totem, now);
     const Settings& settings = totem.settings;
     if (growth(before.totem->settings.reloads, settings.reloads) > 0) {
       const bool failed = settings.last_reload_succeeded == false;
       found_.push_back({.kind = failed ? ChangeKind::reload_failed : ChangeKind::reloaded});
     }
   }
+  // Unlike a counter, this is a state, so the first reading reports it, too.
+  const bool was_faulty = before.totem && before.totem->network_fault == true;
+  if (totem.network_fault && *totem.network_fault != was_faulty) {
+    found_.push_back(
+        {.kind = was_faulty ? ChangeKind::network_fault_over : ChangeKind::network_fault});
+  }
   see_retransmits(totem, now);
-  last_totem_ = now;
 }
 
 // Each lost token leads to a new ring. So the losses up to the first reading in a ring explain that
@@ -192,24 +190,6 @@ void Symptoms::see_token(const Totem& totem, const Totem& before, SteadyTime now
     found_.push_back({.kind = ChangeKind::departure_observed,
                       .nodes = {departure->nodes.begin(), departure->nodes.end()},
                       .signs = signs});
-  }
-}
-
-// Corosync announces a ring only late in its sync. If the sync gets stuck before, for example
-// because large packets are dropped, only totem's counter shows that there is a new ring.
-void Symptoms::see_unannounced_ring(const Totem& totem, const Totem& before, SteadyTime now) {
-  const auto rings = [](const Totem& of) {
-    const auto found = of.entered.find(TotemPhase::operational);
-    return found != of.entered.end() ? std::optional{found->second} : std::nullopt;
-  };
-  // A reading that arrived just after a ring may have been made before it.
-  const bool is_announced = last_ring_ && *last_ring_ > last_totem_ - slow_sync_from;
-  if (!sync_begun_ && !is_announced && growth(rings(before), rings(totem)) > 0) {
-    sync_begun_ = now;
-  }
-  if (sync_begun_ && last_ring_ < sync_begun_ && now - *sync_begun_ >= slow_sync_from &&
-      !std::exchange(is_stuck_told_, true)) {
-    found_.push_back({.kind = ChangeKind::sync_stuck, .lasted = now - *sync_begun_});
   }
 }
 

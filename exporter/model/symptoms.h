@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds the events that explain an incident, but that corosync only counts: lost tokens, pauses,
-// short flaps of links, retransmits, slow syncs, reloads, and what preceded a node's departure.
+// short flaps of links, retransmits, slow syncs, reloads, a suspected network fault, and what
+// preceded a node's departure.
 //
 // Most come from the difference between two readings, so they happened up to one poll interval
 // before their time. The first reading of a connection reports nothing, nor does a counter that
@@ -24,8 +25,6 @@ namespace corosync_exporter::model {
 
 class Symptoms {
  public:
-  // A sync usually takes milliseconds.
-  static constexpr std::chrono::seconds slow_sync_from{2};
   // A burst: this many retransmits within the window, and one for each hundred new messages.
   static constexpr std::uint64_t least_retransmits = 10;
   static constexpr std::chrono::seconds retransmit_window{15};
@@ -63,14 +62,10 @@ class Symptoms {
   void see_totem(const Totem& totem, const Present& before, SteadyTime now);
   void see_pauses(const Totem& totem, const Totem& before);
   void see_token(const Totem& totem, const Totem& before, SteadyTime now);
-  void see_unannounced_ring(const Totem& totem, const Totem& before, SteadyTime now);
   void see_retransmits(const Totem& totem, SteadyTime now);
 
   std::vector<Change> found_;
-  std::optional<SteadyTime> sync_begun_;
-  bool is_stuck_told_ = false;           // of that sync
   std::optional<SteadyTime> last_ring_;  // when corosync announced it
-  SteadyTime last_totem_;                // when it was read
   bool has_new_ring_ = false;            // since the last reading of totem
   Signs signs_;                          // since the first reading of totem in the ring before
   std::optional<Departure> departure_;

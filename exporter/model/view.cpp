@@ -26,6 +26,33 @@ std::optional<bool> View::member(NodeId id) const {
   return std::ranges::find(members, id) != members.end();
 }
 
+std::optional<Duration> View::unsettled_for(SteadyTime now) const {
+  const auto since = is_up() ? state_.present->settlement.unsettled_since() : std::nullopt;
+  // Never 0, which would look settled.
+  return since ? std::optional{std::max<Duration>(now - *since, std::chrono::milliseconds{1})}
+               : std::nullopt;
+}
+
+// The nodes agree on a ring within the consensus timeout. If another node fails meanwhile, they
+// lose a token, too. The sync then waits for a quorum device. Values that are old still count.
+bool View::is_overdue(SteadyTime now) const {
+  using std::chrono::milliseconds;
+  constexpr milliseconds default_token{3000};
+  constexpr milliseconds default_consensus{3600};
+  const auto unsettled = unsettled_for(now);
+  if (!unsettled) {
+    return false;
+  }
+  const Present& present = *state_.present;
+  const RunningConfiguration unknown;
+  const RunningConfiguration& running = present.running ? *present.running : unknown;
+  const bool has_device = present.device || (present.votes && present.votes->qdevice);
+  const milliseconds vote =
+      has_device ? present.device.value_or(DeviceConfiguration{}).sync_timeout : milliseconds{0};
+  return *unsettled > running.token_timeout.value_or(default_token) +
+                          running.consensus_timeout.value_or(default_consensus) + vote;
+}
+
 std::optional<bool> View::waiting_for_all() const {
   if (!known_.configuration || !has_provider()) {
     return std::nullopt;
@@ -58,6 +85,12 @@ std::optional<Refusal> View::refusal_at_start() const {
 
 const Votes* View::votes() const {
   return known_.votes && state_.present->votes ? &*state_.present->votes : nullptr;
+}
+
+bool View::are_votes_outdated() const {
+  return votes() != nullptr &&
+         state_.sources.at(Source::votequorum).last_success <
+             std::max(state_.quorum.last_change, state_.membership.last_change);
 }
 
 std::optional<std::uint32_t> View::device_cast() const {

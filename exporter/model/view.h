@@ -32,6 +32,17 @@ class View {
   // Whether the node is a member of the current ring.
   [[nodiscard]] std::optional<bool> member(NodeId id) const;
 
+  // ---- Whether these still hold (settlement.h) ----
+  // Both are false while that is unknown.
+  [[nodiscard]] bool is_settled() const { return known_.settled; }
+  [[nodiscard]] bool is_unsettled() const {
+    return is_up() && state_.present->settlement.unsettled_since();
+  }
+  // Empty unless it is unsettled.
+  [[nodiscard]] std::optional<Duration> unsettled_for(SteadyTime now) const;
+  // Whether that is longer than an ordinary change can take.
+  [[nodiscard]] bool is_overdue(SteadyTime now) const;
+
   // ---- Values from readings ----
   [[nodiscard]] std::optional<NodeId> local_node() const { return state_.local_node; }
   // There are enough votes for quorum, but wait_for_all withholds it.
@@ -43,6 +54,8 @@ class View {
   // Why corosync will refuse the running configuration at its next start. Also empty if it won't.
   [[nodiscard]] std::optional<Refusal> refusal_at_start() const;
   [[nodiscard]] const Votes* votes() const;
+  // Whether they were read before the last change of quorum or membership.
+  [[nodiscard]] bool are_votes_outdated() const;
   // The votes that the quorum device casts on this node; they are part of the present votes.
   [[nodiscard]] std::optional<std::uint32_t> device_cast() const;
   // According to votequorum, or else to the node list, if corosync has not seen the node since its

@@ -261,7 +261,7 @@ int look_once(const Options& options, const Logger& log, Then then) {
   stop_on_signals(loop);
   watch::Watcher watcher{loop, timing(options), groups(options), log, [&](model::Snapshot fresh) {
                            state = std::move(fresh.state);
-                           if (watcher.is_settled()) {
+                           if (watcher.is_settled() && !watcher.seeks_proof()) {
                              loop.stop();
                            }
                          }};

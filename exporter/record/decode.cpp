@@ -115,7 +115,8 @@ auto named_in(const Values& all, const std::string& name) {
 Stamp read_stamp(const Fields& line) {
   return {.at = line.time("at"),
           .quorum = named_in(quorum_states, line.text("quorum")),
-          .lost_for = line.seconds("lost_seconds")};
+          .lost_for = line.seconds("lost_seconds"),
+          .unsettled_for = line.seconds("unsettled_seconds")};
 }
 
 std::optional<std::pair<std::uint32_t, std::uint32_t>> read_step(const Fields& line,
@@ -163,6 +164,8 @@ bool is_whole(const Change& change) {
     case clock_put_back:
     case slow_sync:
     case sync_stuck:
+    case membership_unsettled:
+    case membership_settled:
       return change.lasted.has_value();
     case token_lost:
     case consensus_timed_out:
@@ -178,6 +181,8 @@ bool is_whole(const Change& change) {
     case quorum_lost:
     case reloaded:
     case reload_failed:
+    case network_fault:
+    case network_fault_over:
     case exporter_started:
     case exporter_stopped:
     case exporter_killed:

@@ -35,6 +35,7 @@ void put(Line& line, const char* key, std::optional<Duration> duration) {
 void put_quorum(Line& line, const Stamp& stamp) {
   line["quorum"] = name_of(stamp.quorum);
   put(line, "lost_seconds", stamp.lost_for);
+  put(line, "unsettled_seconds", stamp.unsettled_for);
 }
 
 Line subject(NodeId id, const std::string& name) {

@@ -21,17 +21,15 @@ bool has_link_down(const View& view) {
 
 bool is_wrong(const ClusterState& state, SteadyTime now) {
   const View view{state, now};
-  if (!view.is_up() || view.quorate() == false || view.syncing() == true) {
+  if (!view.is_up() || view.quorate() == false || view.is_unsettled()) {
     return true;
   }
   const Votes* const votes = view.votes();
-  const Totem* const totem = view.totem();
   const auto is_missing = [&](const auto& node) {
     return node.second.configured && !view.member(node.first).value_or(true);
   };
   const auto is_busy = [](const auto& source) { return source.second.interrupted; };
-  return (votes != nullptr && votes->present < votes->expected) ||
-         (totem != nullptr && totem->network_fault == true) || has_link_down(view) ||
+  return (votes != nullptr && votes->present < votes->expected) || has_link_down(view) ||
          std::ranges::any_of(view.redundant_rings(), &RedundantRing::faulty) ||
          std::ranges::any_of(state.nodes.map(), is_missing) ||
          std::ranges::any_of(state.sources, is_busy);

@@ -169,6 +169,15 @@ std::string phrase(const Told& told, std::optional<Duration> loss_so_far, bool o
     case ChangeKind::sync_stuck:
       return "a new ring has formed, but its sync has not ended after " + lasted(change, often) +
              ", so the membership shown is old";
+    case ChangeKind::membership_unsettled:
+      return "quorum in doubt: a change of the membership has not ended after " +
+             lasted(change, often);
+    case ChangeKind::membership_settled:
+      return "the membership settled after " + lasted(change, often);
+    case ChangeKind::network_fault:
+      return "corosync cannot form a ring, and suspects a firewall or the network interface";
+    case ChangeKind::network_fault_over:
+      return "corosync no longer suspects the network";
     case ChangeKind::ring_faulty:
       return "redundant ring " + std::to_string(*change.ring) + " became faulty";
     case ChangeKind::ring_recovered:

@@ -51,6 +51,7 @@ Json cluster(const Status& status) {
     object["redundant_rings"].push_back({{"ring", ring.number}, {"faulty", ring.faulty}});
   }
   add(object, "sync_in_progress", status.syncing);
+  add(object, "unsettled_seconds", status.is_settled ? Duration::zero() : status.unsettled_for);
   if (status.device) {
     object["quorum_device"] = device_object(*status.device);
   }

@@ -43,6 +43,8 @@ std::string reason_for(const model::Foretold& foretold) {
       return "not all values that decide this have been read yet";
     case Cause::busy:
       return "corosync is busy or hangs, so its membership may be old";
+    case Cause::no_proof:
+      return against + ", but there is no recent proof that corosync's ring works";
     case Cause::unreachable:
       return against + ", but another member is not reachable and may be gone";
     case Cause::unknown_member:
@@ -112,6 +114,7 @@ std::string_view name_of(Cause cause) {
       Row{Cause::forming, "forming"},
       Row{Cause::not_read, "not_read"},
       Row{Cause::busy, "busy"},
+      Row{Cause::no_proof, "no_proof"},
       Row{Cause::unreachable, "unreachable"},
       Row{Cause::unknown_member, "unknown_member"},
       Row{Cause::vote_missing, "vote_missing"},

@@ -29,46 +29,75 @@ namespace {
 // ---- The verdict -------------------------------------------------------------------------------
 
 struct Look {
+  std::string_view style;  // a class of status.html
   std::string_view words;
   std::string_view icon;
   std::string_view sign;  // for the page's title
   std::string_view favicon;
 };
 
-Look look_of(Standing standing) {
-  switch (standing) {
-    case Standing::quorate:
-      return {.words = "Quorate",
-              .icon = "good",
-              .sign = "✓",
-              .favicon =
-                  "data:image/svg+xml,"
-                  "%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E"
-                  "%3Ccircle cx='8' cy='8' r='8' fill='%231a7f4b'/%3E"
-                  "%3Cpath d='M4 8.5l3 3 5-6' fill='none' stroke='%23fff' "
-                  "stroke-width='2'/%3E%3C/svg%3E"};
-    case Standing::not_quorate:
-      return {.words = "Not quorate",
-              .icon = "critical",
-              .sign = "✕",
-              .favicon =
-                  "data:image/svg+xml,"
-                  "%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E"
-                  "%3Cpath d='M5 0h6l5 5v6l-5 5H5l-5-5V5z' fill='%23c4232b'/%3E"
-                  "%3Cpath d='M5 5l6 6M11 5l-6 6' stroke='%23fff' stroke-width='2'/%3E"
-                  "%3C/svg%3E"};
-    case Standing::unknown:
-      return {.words = "Unknown",
-              .icon = "unknown",
-              .sign = "?",
-              .favicon =
-                  "data:image/svg+xml,"
-                  "%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E"
-                  "%3Cpath d='M8 0l8 8-8 8-8-8z' fill='%2357606a'/%3E"
-                  "%3Cpath d='M6 6.5a2 2 0 1 1 2 2v1M8 11v1.4' fill='none' "
-                  "stroke='%23fff' stroke-width='1.5'/%3E%3C/svg%3E"};
+constexpr Look quorate_look{.style = "quorate",
+                            .words = "Quorate",
+                            .icon = "good",
+                            .sign = "✓",
+                            .favicon =
+                                "data:image/svg+xml,"
+                                "%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E"
+                                "%3Ccircle cx='8' cy='8' r='8' fill='%231a7f4b'/%3E"
+                                "%3Cpath d='M4 8.5l3 3 5-6' fill='none' stroke='%23fff' "
+                                "stroke-width='2'/%3E%3C/svg%3E"};
+constexpr Look not_quorate_look{
+    .style = "not_quorate",
+    .words = "Not quorate",
+    .icon = "critical",
+    .sign = "✕",
+    .favicon =
+        "data:image/svg+xml,"
+        "%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E"
+        "%3Cpath d='M5 0h6l5 5v6l-5 5H5l-5-5V5z' fill='%23c4232b'/%3E"
+        "%3Cpath d='M5 5l6 6M11 5l-6 6' stroke='%23fff' stroke-width='2'/%3E"
+        "%3C/svg%3E"};
+constexpr Look unknown_look{.style = "unknown",
+                            .words = "Unknown",
+                            .icon = "unknown",
+                            .sign = "?",
+                            .favicon =
+                                "data:image/svg+xml,"
+                                "%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E"
+                                "%3Cpath d='M8 0l8 8-8 8-8-8z' fill='%2357606a'/%3E"
+                                "%3Cpath d='M6 6.5a2 2 0 1 1 2 2v1M8 11v1.4' fill='none' "
+                                "stroke='%23fff' stroke-width='1.5'/%3E%3C/svg%3E"};
+constexpr Look unconfirmed_look{.style = "unknown",
+                                .words = "Quorate, unconfirmed",
+                                .icon = "unknown",
+                                .sign = "?",
+                                .favicon = unknown_look.favicon};
+constexpr Look in_doubt_look{
+    .style = "in_doubt",
+    .words = "Quorum in doubt",
+    .icon = "warning",
+    .sign = "!",
+    .favicon =
+        "data:image/svg+xml,"
+        "%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E"
+        "%3Cpath d='M8 0l8 15H0z' fill='%23b87700'/%3E"
+        "%3Cpath d='M8 5v5M8 11.5V13' stroke='%23fff' stroke-width='1.8'/%3E"
+        "%3C/svg%3E"};
+
+// Green needs proof.
+const Look& look_of(const Status& status) {
+  if (status.verdict != Standing::quorate) {
+    return status.verdict == Standing::not_quorate ? not_quorate_look : unknown_look;
   }
-  return {};
+  if (status.is_settled) {
+    return quorate_look;
+  }
+  return status.is_overdue ? in_doubt_look : unconfirmed_look;
+}
+
+// Without a quorum provider there is never a proof, and the verdict says what matters.
+bool may_be_old(const Status& status) {
+  return status.verdict != Standing::unknown && !status.is_settled;
 }
 
 bool has_a_name(const std::optional<ClusterInfo>& cluster) {
@@ -76,8 +105,7 @@ bool has_a_name(const std::optional<ClusterInfo>& cluster) {
 }
 
 std::string title(const Status& status) {
-  std::string text =
-      std::string{look_of(status.verdict).sign} + " " + std::string{look_of(status.verdict).words};
+  std::string text = std::string{look_of(status).sign} + " " + std::string{look_of(status).words};
   if (status.local_node) {
     text += " · " + local_label(status);
   }
@@ -88,7 +116,7 @@ std::string title(const Status& status) {
 }
 
 Html since(const Status& status) {
-  if (!status.since) {
+  if (!status.since || (status.is_overdue && status.verdict == Standing::quorate)) {
     return {};
   }
   return Html{} << "<p class='since'>since " << time_element(status.since->at, status.now)
@@ -151,7 +179,7 @@ Html membership(const Status& status) {
   } else if (status.members && std::ranges::any_of(status.nodes, &NodeView::unlisted)) {
     html << "<p class='absent'>" << icon("warning") << "<span>" << *status.members
          << " nodes are members, but corosync.conf lists " << configured << "</span></p>";
-  } else if (status.members && configured != 0) {
+  } else if (status.members && configured != 0 && !may_be_old(status)) {
     html << "<p>";
     if (configured <= 2) {
       html << (configured == 1 ? "The only node is a member" : "Both nodes are members");
@@ -163,8 +191,27 @@ Html membership(const Status& status) {
   return html;
 }
 
+// Why the verdict may be old.
+Html doubt(const Status& status) {
+  Html html;
+  if (status.is_overdue) {
+    html << "<p class='reason'>A change of the membership has not ended for "
+         << age_element(status.now.steady - *status.unsettled_for, status.now)
+         << ".</p><p>Before it, this node was "
+         << (status.verdict == Standing::quorate ? "" : "not ") << "quorate.</p>";
+  } else if (status.unsettled_for) {
+    html << "<p class='reason'>A new membership is forming.</p>";
+  } else if (may_be_old(status)) {
+    html << "<p class='reason'>There is no recent proof that corosync's ring works.</p>";
+  }
+  return html;
+}
+
 // The alert for the verdict, or else for missing nodes.
 std::string_view alert_for_verdict(const Status& status) {
+  if (status.is_overdue) {
+    return "CorosyncSyncStuck";
+  }
   if (status.verdict == Standing::not_quorate) {
     return status.waiting_for_all == true ? "CorosyncWaitingForAll" : "CorosyncQuorumLost";
   }
@@ -176,7 +223,7 @@ std::string_view alert_for_verdict(const Status& status) {
 }
 
 Html verdict(const Status& status) {
-  const Look look = look_of(status.verdict);
+  const Look& look = look_of(status);
   Html html;
   html << "<section class='verdict card' aria-label='Quorum'>" << icon(look.icon)
        << "<div><p class='speaker'><b>" << local_label(status) << "</b>";
@@ -186,7 +233,8 @@ Html verdict(const Status& status) {
   html << "</p><h1 aria-live='polite'>" << look.words << "</h1>"
        << since(status)
        // Always in the same place, so that a screen reader announces a change.
-       << "<div aria-live='polite'>" << membership(status) << "</div>";
+       << "<div aria-live='polite'>" << (status.is_overdue ? Html{} : membership(status))
+       << "</div>" << doubt(status);
   if (!status.reason.empty()) {
     html << "<p class='reason'>" << status.reason << "</p>";
   }
@@ -196,9 +244,6 @@ Html verdict(const Status& status) {
   if (!status.up && status.last_verdict) {
     html << "<p>Its last known state was: " << (*status.last_verdict ? "quorate" : "not quorate")
          << ".</p>";
-  }
-  if (std::ranges::count(status.warnings, WarningKind::network_fault, &Warning::kind) != 0) {
-    html << "<p class='reason'>This may be old: corosync cannot form a membership</p>";
   }
   if (const auto alert = alert_for_verdict(status); !alert.empty()) {
     html << "<p>" << what_to_do(alert) << "</p>";
@@ -414,6 +459,9 @@ bool has_node_list(const Status& status) {
 Html state_of(const NodeView& node, const Status& status) {
   if (!node.member) {
     return Html{} << "<span class='state'>" << icon("unknown") << "unknown</span>";
+  }
+  if (*node.member && status.is_overdue) {
+    return Html{} << "<span class='state'>" << icon("unknown") << "was a member</span>";
   }
   Html html;
   html << "<span class='state'>"
@@ -652,11 +700,11 @@ Html facts(const Status& status) {
 
 Html content(const Status& status, const PageFrame& frame) {
   Html html;
-  html << "<main id='status' class='" << name_of(status.verdict) << "' data-version='"
+  html << "<main id='status' class='" << look_of(status).style << "' data-version='"
        << frame.version << "' data-title='" << title(status) << "' data-icon='"
-       << look_of(status.verdict).favicon << "'>" << verdict(status) << votes(status)
-       << warnings(status) << reset_card(status) << configuration_card(status.configuration)
-       << nodes(status) << timeline_card(status) << facts(status) << "</main>";
+       << look_of(status).favicon << "'>" << verdict(status) << votes(status) << warnings(status)
+       << reset_card(status) << configuration_card(status.configuration) << nodes(status)
+       << timeline_card(status) << facts(status) << "</main>";
   return html;
 }
 
@@ -683,7 +731,7 @@ std::string status_page(const Status& status, const PageFrame& frame) {
       return escaped(title(status));
     }
     if (hole == "icon") {
-      return escaped(look_of(status.verdict).favicon);
+      return escaped(look_of(status).favicon);
     }
     if (hole == "main") {
       return content(status, frame).markup();

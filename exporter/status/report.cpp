@@ -16,10 +16,13 @@ using namespace model;
 namespace {
 
 std::string quorum_in_words(const Stamp& stamp) {
+  const std::string unsettled =
+      stamp.unsettled_for ? ", membership unsettled for " + age_text(*stamp.unsettled_for) : "";
   if (stamp.quorum == QuorumState::lost) {
-    return stamp.lost_for ? "without quorum for " + age_text(*stamp.lost_for) : "without quorum";
+    return "without quorum" + (stamp.lost_for ? " for " + age_text(*stamp.lost_for) : "") +
+           unsettled;
   }
-  return stamp.quorum == QuorumState::held ? "quorate" : "quorum unknown";
+  return (stamp.quorum == QuorumState::held ? "quorate" : "quorum unknown") + unsettled;
 }
 
 void append(std::string& list, const std::string& item) {

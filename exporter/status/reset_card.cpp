@@ -18,6 +18,10 @@ std::string quorum_before_reset(const Stamp& last) {
     return "It had been without quorum" +
            (last.lost_for ? " for " + duration_text(*last.lost_for) : "") + " by then.";
   }
+  if (last.unsettled_for) {
+    return "Its quorum was in doubt: a change of the membership had not ended after " +
+           duration_text(*last.unsettled_for) + ".";
+  }
   return last.quorum == QuorumState::held
              ? "It had quorum then."
              : "Whether it had quorum is unknown: corosync did not say.";

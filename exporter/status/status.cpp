@@ -127,7 +127,8 @@ struct WarningRow {
   std::string_view name;
   std::string_view alert;
 };
-constexpr std::array<WarningRow, 17> warning_table{{
+constexpr std::array<WarningRow, 18> warning_table{{
+    {WarningKind::membership_unsettled, "membership_unsettled", "CorosyncSyncStuck"},
     {WarningKind::waiting_for_all, "waiting_for_all", "CorosyncWaitingForAll"},
     {WarningKind::sync_in_progress, "sync_in_progress", "CorosyncSyncStuck"},
     {WarningKind::no_vote_to_spare, "no_vote_to_spare", "CorosyncQuorumAtRisk"},
@@ -161,6 +162,11 @@ class Warnings {
   void add(Warning warning) { all_.push_back(std::move(warning)); }
 
   void add_votes() {
+    if (status_.is_overdue) {
+      add({.kind = WarningKind::membership_unsettled,
+           .message = "Corosync does not complete a change of the membership, so quorum, members "
+                      "and votes are out of date"});
+    }
     if (status_.waiting_for_all == true) {
       add({.kind = WarningKind::waiting_for_all,
            .message = "There are enough votes, but no quorum until all votes are present at the "
@@ -227,8 +233,7 @@ class Warnings {
   void add_totem(const Totem& totem) {
     if (totem.network_fault == true) {
       add({.kind = WarningKind::network_fault,
-           .message = "Corosync cannot form a membership, so this page may show an old one: "
-                      "check the network and the firewall"});
+           .message = "Corosync cannot form a membership: check the network and the firewall"});
     }
     if (totem.settings.last_reload_succeeded == false) {
       add({.kind = WarningKind::reload_failed,
@@ -413,6 +418,9 @@ Status status_of(const Snapshot& snapshot, Moment now, std::optional<SteadyTime>
                 .local_node = state.local_node,
                 .redundant_rings = view.redundant_rings(),
                 .syncing = view.syncing(),
+                .is_settled = view.is_settled(),
+                .unsettled_for = view.unsettled_for(now.steady),
+                .is_overdue = view.is_overdue(now.steady),
                 .waiting_for_all = view.waiting_for_all(),
                 .nodes = nodes_of(view),
                 .sources = sources_of(state, now.steady),
@@ -426,9 +434,7 @@ Status status_of(const Snapshot& snapshot, Moment now, std::optional<SteadyTime>
     status.votes = view_of(*votes, view.device_cast());
     status.votes->lowered_from = expected_votes_lowered_from(view);
     status.votes->is_device_vote_unproven = is_vote_unproven(view);
-    const auto read = state.sources.at(Source::votequorum).last_success;
-    status.votes->is_outdated =
-        read < std::max(state.quorum.last_change, state.membership.last_change);
+    status.votes->is_outdated = view.are_votes_outdated();
   }
   if (const Membership* const membership = view.membership()) {
     status.ring = membership->ring;

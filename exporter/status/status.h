@@ -87,6 +87,7 @@ struct VotesView {
 
 // Problems that need attention, most urgent first. The names are stable.
 enum class WarningKind {
+  membership_unsettled,
   expected_votes_lowered,
   network_fault,
   waiting_for_all,
@@ -148,6 +149,9 @@ struct Status {
   std::optional<model::RingId> ring{};
   model::RedundantRings redundant_rings{};
   std::optional<bool> syncing{};
+  bool is_settled = false;  // verdict and members are proven to hold (model/settlement.h)
+  std::optional<Duration> unsettled_for{};
+  bool is_overdue = false;  // for longer than an ordinary change of the membership
   std::optional<std::size_t> members{};
   std::optional<VotesView> votes{};
   std::optional<bool> waiting_for_all{};

@@ -91,6 +91,7 @@ void add_history(Json& answer, const History& history) {
                {"detected", value(newest->detected)},
                {"quorum", name_of(newest->last_entry.quorum)}};
     add(reset, "lost_seconds", newest->last_entry.lost_for);
+    add(reset, "unsettled_seconds", newest->last_entry.unsettled_for);
     reset["before"] =
         list(history.before_reset, [](const Told& told) { return event(told, record_clock); });
     answer["last_reset"] = std::move(reset);

@@ -169,7 +169,7 @@ std::string votes_in_words(const Status& status) {
   const std::string counts = std::to_string(votes.present) + " of " +
                              counted(votes.expected, "vote") + ", " +
                              std::to_string(votes.required) + " needed";
-  if (status.votes->is_outdated) {
+  if (status.votes->is_outdated || status.is_overdue) {
     return counts + ", before the last change";
   }
   return counts + ": " +
@@ -213,7 +213,8 @@ std::string in_brief(const ClusterState& state, SteadyTime now) {
     const std::string quorum = !quorate   ? "without a quorum provider"
                                : *quorate ? "quorate"
                                           : "not quorate";
-    return quorum + ", " + counted(membership->members.size(), "member");
+    return view.is_overdue(now) ? "a change of the membership does not end; before it: " + quorum
+                                : quorum + ", " + counted(membership->members.size(), "member");
   }
   // Without the duration, so that the text does not change each second.
   return is_silent(state, now) ? "corosync does not answer" : outage_of(state, now).reason;

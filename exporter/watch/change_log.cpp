@@ -178,6 +178,16 @@ void log_change(const Logger& log, const Change& change, const ClusterState& now
     case ChangeKind::sync_stuck:
       return log.warn("a new ring has formed, but its sync does not end",
                       {{"seconds", in_seconds(*change.lasted)}});
+    case ChangeKind::membership_unsettled:
+      return log.warn(
+          "corosync does not complete a change of the membership, so its quorum is in doubt",
+          {{"seconds", in_seconds(*change.lasted)}});
+    case ChangeKind::membership_settled:
+      return log.info("the membership has settled", {{"seconds", in_seconds(*change.lasted)}});
+    case ChangeKind::network_fault:
+      return log.warn("corosync suspects a firewall or the network interface");
+    case ChangeKind::network_fault_over:
+      return log.info("corosync no longer suspects the network");
     case ChangeKind::ring_faulty:
       return log.warn("a redundant ring is faulty", {{"ring", *change.ring}});
     case ChangeKind::ring_recovered:

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "watch/chronicle.h"
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "model/apply.h"
@@ -19,8 +21,9 @@ Chronicle::Chronicle(std::chrono::milliseconds stale_after, Moment begun, const 
 
 void Chronicle::take(Event event, Moment at) {
   look_for_step(at);
-  const std::vector<Change> symptoms = symptoms_.observe(event, state_, at.steady);
+  std::vector<Change> symptoms = symptoms_.observe(event, state_, at.steady);
   note(apply(state_, std::move(event), at.steady), at.steady);
+  std::ranges::move(follow_settlement(state_, at.steady), std::back_inserter(symptoms));
   for (const Change& symptom : symptoms) {  // they need not have to do with each other
     note({symptom}, at.steady);
   }

@@ -119,15 +119,15 @@ class TrafficReading {
   }
 
   const LinkTraffic::Read& read_;
-  bool reads_all_;  // in the first reading, and after somebody has cleared the counters
+  bool reads_all_;  // in a whole reading, and after somebody has cleared the counters
   LinkTraffic::Counters counters_;
   bool is_whole_ = true;
 };
 
 }  // namespace
 
-LinkTraffic::Counters LinkTraffic::refresh(const Read& read) {
-  last_ = TrafficReading{read, last_}.take();
+LinkTraffic::Counters LinkTraffic::refresh(const Read& read, SteadyTime now) {
+  last_ = TrafficReading{read, whole_.is_due(now) ? Counters{} : last_}.take();
   return last_;
 }
 

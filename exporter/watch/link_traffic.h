@@ -3,10 +3,8 @@
 // has no bulk read. So knet's totals show which counters have moved:
 //
 // - Errors and retries are read only if their total has moved.
-// - All pings and pongs have one size. Their bytes follow from their number, and
-// probes
-//   of the MTU are rare. If these assumptions do not give exactly the total of bytes, the rest is
-//   read.
+// - All pings and pongs have one size. Their bytes follow from their number, and probes of the MTU
+//   are rare. If these assumptions do not give exactly the total of bytes, the rest is read.
 //
 // Threads: the collector's; it waits for corosync. Errors: those of `read`.
 #pragma once
@@ -18,6 +16,7 @@
 #include <string>
 
 #include "model/facts.h"
+#include "watch/whole_readings.h"
 
 namespace corosync_exporter::watch {
 
@@ -28,10 +27,11 @@ class LinkTraffic {
   using Counters = std::map<model::Traffic, model::TrafficCounters>;
 
   // Empty if a counter is missing: corosync is removing the link.
-  [[nodiscard]] Counters refresh(const Read& read);
+  [[nodiscard]] Counters refresh(const Read& read, SteadyTime now);
 
  private:
   Counters last_;  // empty: everything is read
+  WholeReadings whole_;
 };
 
 }  // namespace corosync_exporter::watch

@@ -35,8 +35,7 @@ void Readings::read(const Request& request, SteadyTime now, const Report& report
   afresh_.clear();
   const SteadyTime until = current_moment().steady + timing_.links_wait_after;
   if (request.has_provider && is_asked(Source::votequorum, request, now) &&
-      try_source(Source::votequorum, now, report,
-                 [&] { report(connected(votequorum_).votes(request.voters)); })) {
+      try_source(Source::votequorum, now, report, [&] { read_votequorum(request, report); })) {
     succeed(Source::votequorum, now, report);
   }
   if (request.syncing) {
@@ -51,7 +50,7 @@ void Readings::read(const Request& request, SteadyTime now, const Report& report
       try_source(Source::cfg, now, report, [&] { read_cfg(now, request.urgent, report); })) {
     succeed(Source::cfg, now, report);
   }
-  if (cmap && all_of_cmap && (groups_.totem || has_links_)) {
+  if (cmap && all_of_cmap) {
     cmap = try_source(Source::cmap, now, report, [&] { read_statistics(now, until, report); });
   }
   if (cmap) {
@@ -178,6 +177,12 @@ Attempts& Readings::attempts(Source source) {
   return attempts_.try_emplace(source, timing_).first->second;
 }
 
+void Readings::read_votequorum(const Request& request, const Report& report) {
+  VotequorumReader& votequorum = connected(votequorum_);
+  report(votequorum.votes(request.voters));
+  report(NewestRingRead{.ring = votequorum.newest_ring()});
+}
+
 void Readings::read_cmap(const Request& request, const Report& report) {
   ConfigurationReader& configuration = connected(configuration_);
   generation_ = configuration.generation();
@@ -240,10 +245,15 @@ std::vector<LinkId> Readings::read_reachability(NodeId self, SteadyTime now, boo
 }
 
 void Readings::read_statistics(SteadyTime now, SteadyTime until, const Report& report) {
+  Totem totem{.records_pauses = false};
+  if (StatisticsReader::can_read(generation_)) {
+    StatisticsReader& statistics = connected(statistics_, generation_);
+    totem = groups_.totem ? statistics.totem() : statistics.ring_counters();
+  }
+  if (const auto activity = activity_of(totem)) {
+    report(RingActivityRead{.activity = *activity});
+  }
   if (groups_.totem) {
-    Totem totem = StatisticsReader::can_read(generation_)
-                      ? connected(statistics_, generation_).totem()
-                      : Totem{.records_pauses = false};
     // A reading on a connection of its own would read all settings again, while corosync is busy.
     if (!settings_ || !afresh_.contains(Source::cmap)) {
       settings_ = connected(configuration_).settings();

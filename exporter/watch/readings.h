@@ -87,6 +87,7 @@ class Readings {
   void interrupt(model::Source source, SteadyTime now, const Report& report);
   void report_answer(SteadyTime since, const Report& report) const;
   [[nodiscard]] Attempts& attempts(model::Source source);
+  void read_votequorum(const Request& request, const Report& report);
   void read_cmap(const Request& request, const Report& report);
   void read_cfg(SteadyTime now, bool urgent, const Report& report);
   // Returns the links to the other nodes. REQUIRES: `cfg_` is connected.

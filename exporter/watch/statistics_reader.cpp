@@ -53,7 +53,9 @@ std::map<LinkId, LinkStatistics> StatisticsReader::links(std::span<const LinkId>
                                                          std::size_t least, SteadyTime until) {
   std::erase_if(links_,
                 [&](const auto& link) { return !std::ranges::binary_search(ids, link.first); });
-  std::erase_if(traffic_, [&](const auto& link) { return !links_.contains(link.first); });
+  const auto is_gone = [&](const auto& link) { return !links_.contains(link.first); };
+  std::erase_if(traffic_, is_gone);
+  std::erase_if(traffic_read_, is_gone);
   const auto begin =
       static_cast<std::size_t>(std::ranges::upper_bound(ids, last_read_) - ids.begin());
   bool has_time = true;
@@ -84,16 +86,19 @@ std::optional<LinkStatistics> StatisticsReader::link(LinkId id) {
     return std::nullopt;
   }
   // While a network card cannot send, knet repeats the packet every 12.5 ms. It then holds a lock
-  // for which corosync waits at each of these calls. So do not make the others.
+  // for which corosync waits at each of these calls. So do not make the others, and rather give up
+  // their values than keep them for long.
   const auto known = links_.find(id);
   if (known != links_.end() && current_moment().steady - begin > usual_) {
-    LinkStatistics link = known->second;
+    const bool is_old = begin - traffic_read_[id] > WholeReadings::every;
+    LinkStatistics link = is_old ? LinkStatistics{} : known->second;
     link.downs = *downs;
     link.ups = *ups;
     return link;
   }
   const auto read = [&](const std::string& key) { return cmap_.number(prefix + key); };
-  LinkStatistics link{.downs = *downs, .ups = *ups, .traffic = traffic_[id].refresh(read)};
+  LinkStatistics link{.downs = *downs, .ups = *ups, .traffic = traffic_[id].refresh(read, begin)};
+  traffic_read_[id] = begin;
   // Before the first sample the minimum is 2^32-1 and the rest 0.
   const bool had_samples = known != links_.end() && known->second.latency;
   const auto latency = cmap_.duration<microseconds>(prefix + "latency_ave");
@@ -104,11 +109,28 @@ std::optional<LinkStatistics> StatisticsReader::link(LinkId id) {
   return link;
 }
 
+std::optional<std::uint64_t> StatisticsReader::totem_counter(std::string_view key) {
+  const bool is_v2 = generation_ == Generation::v2;
+  return cmap_.number((is_v2 ? "runtime.totem.pg.mrp.srp." : "stats.srp.") + std::string{key});
+}
+
+// Corosync 2 writes its counters every 1.5 s.
+milliseconds StatisticsReader::lag() const { return generation_ == Generation::v2 ? 2s : 0s; }
+
+Totem StatisticsReader::ring_counters() {
+  Totem totem{.lag = lag()};
+  put(totem.entered, TotemPhase::operational, totem_counter("operational_entered"));  // first
+  put(totem.transmitted, TotemMessage::join, totem_counter("memb_join_tx"));
+  put(totem.received, TotemMessage::token, totem_counter("orf_token_rx"));
+  totem.network_fault = totem_counter("firewall_enabled_or_nic_failure").value_or(0) != 0;
+  return totem;
+}
+
 Totem StatisticsReader::totem() {
   const bool is_v2 = generation_ == Generation::v2;
-  const std::string prefix = is_v2 ? "runtime.totem.pg.mrp.srp." : "stats.srp.";
   const std::string ipc_prefix = is_v2 ? "runtime.connections." : "stats.ipcs.global.";
-  counters_.refresh([&](std::string_view key) { return cmap_.number(prefix + std::string{key}); });
+  counters_.refresh([this](std::string_view key) { return totem_counter(key); },
+                    current_moment().steady);
   const auto duration = [this](std::string_view key) {
     const auto count = counters_.at(key);
     return count ? std::optional{milliseconds{*count}} : std::nullopt;
@@ -123,7 +145,7 @@ Totem StatisticsReader::totem() {
               .ipc_connections = cmap_.number(ipc_prefix + "active"),
               .ipc_closed = cmap_.number(ipc_prefix + "closed")};
   totem.records_pauses = records_pauses();
-  totem.lag = is_v2 ? 2s : 0s;        // corosync 2 writes its counters every 1.5 s
+  totem.lag = lag();
   if (is_v2 && !totem.retransmits) {  // in its first 1.5 s, it has only these keys, all set to 0
     totem.token_interval.reset();
     totem.token_hold.reset();

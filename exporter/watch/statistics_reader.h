@@ -14,6 +14,7 @@
 #include <map>
 #include <optional>
 #include <span>
+#include <string_view>
 #include <vector>
 
 #include "model/cluster_state.h"
@@ -43,12 +44,15 @@ class StatisticsReader {
   // takes 16 to 33 calls, and its counters lose nothing if they are read less often. So the links
   // are read in turn, until the time `until` but at least `least` of them, and the next call
   // continues after the last one. The others keep their values. Of a link whose first calls take
-  // long, only `downs` and `ups` are new. Links that have no values yet are always read.
+  // long, only `downs` and `ups` are new, and after a minute the rest is unknown. Links that have
+  // no values yet are always read.
   [[nodiscard]] std::map<model::LinkId, model::LinkStatistics> links(
       std::span<const model::LinkId> ids, std::size_t least, SteadyTime until);
 
   // Without the settings, which ConfigurationReader reads.
   [[nodiscard]] model::Totem totem();
+  // Only the four values that model::activity_of needs.
+  [[nodiscard]] model::Totem ring_counters();
 
   // Whether knet encrypts its traffic, judged by its count of encrypted packets up to `now`. Empty
   // until readings show it: a change of the count, or none for two seconds. REQUIRES: corosync 3.
@@ -60,12 +64,15 @@ class StatisticsReader {
   [[nodiscard]] std::optional<model::LinkStatistics> link(model::LinkId id);
   [[nodiscard]] const std::vector<model::SchedulingPause>& pauses();
   [[nodiscard]] bool records_pauses();
+  [[nodiscard]] std::optional<std::uint64_t> totem_counter(std::string_view key);
+  [[nodiscard]] std::chrono::milliseconds lag() const;
 
   CmapReader cmap_;
   const Generation generation_;
   const std::chrono::milliseconds usual_;
   std::map<model::LinkId, model::LinkStatistics> links_;  // from the last reading
   std::map<model::LinkId, LinkTraffic> traffic_;
+  std::map<model::LinkId, SteadyTime> traffic_read_;
   TotemCounters counters_;
   model::LinkId last_read_{};                         // node 0 means none
   std::vector<model::SchedulingPause> pauses_;        // from the last reading

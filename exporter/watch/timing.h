@@ -32,6 +32,9 @@ struct Timing {
   std::chrono::milliseconds refused_retry = std::chrono::seconds{30};
 
   // ---- Readings ----
+  // On a new connection, the second poll comes after this, the next after twice that, and so on,
+  // until it is known whether the membership is settled.
+  std::chrono::milliseconds first_proof_after{250};
   // A source that fails is tried again after reading_retry, an interrupted one after poll_interval;
   // then after twice that, up to longest_pause.
   std::chrono::milliseconds reading_retry = std::chrono::seconds{1};

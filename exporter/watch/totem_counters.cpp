@@ -9,49 +9,43 @@ namespace {
 
 // The names in corosync's exec/stats.c; exec/totemsrp.c says when each moves.
 constexpr auto independent_keys = std::to_array<std::string_view>(
-    {"orf_token_tx", "orf_token_rx", "memb_merge_detect_tx", "memb_merge_detect_rx",
-     "rx_msg_dropped", "mtt_rx_token", "avg_token_workload", "firewall_enabled_or_nic_failure"});
+    {"orf_token_tx", "orf_token_rx", "memb_merge_detect_tx", "memb_merge_detect_rx", "memb_join_rx",
+     "memb_commit_token_rx", "mcast_tx", "mcast_rx", "mcast_retx", "token_hold_cancel_tx",
+     "token_hold_cancel_rx", "rx_msg_dropped", "mtt_rx_token", "avg_token_workload",
+     "avg_backlog_calc", "firewall_enabled_or_nic_failure"});
 
-// Each new ring begins with join messages, and ends in the operational state.
-constexpr auto signs_of_forming =
-    std::to_array<std::string_view>({"memb_join_rx", "operational_entered"});
+// These move only between memb_state_gather_enter, which sends a join, and
+// memb_state_operational_enter.
 constexpr auto keys_of_forming = std::to_array<std::string_view>(
-    {"memb_join_tx", "memb_commit_token_tx", "memb_commit_token_rx", "gather_entered",
-     "commit_entered", "recovery_entered", "operational_token_lost", "gather_token_lost",
-     "commit_token_lost", "recovery_token_lost", "consensus_timeouts"});
-
-constexpr auto signs_of_sending =
-    std::to_array<std::string_view>({"mcast_rx", "token_hold_cancel_rx"});
-constexpr auto keys_of_sending = std::to_array<std::string_view>(
-    {"mcast_tx", "mcast_retx", "token_hold_cancel_tx", "avg_backlog_calc"});
+    {"memb_commit_token_tx", "gather_entered", "commit_entered", "recovery_entered",
+     "operational_token_lost", "gather_token_lost", "commit_token_lost", "recovery_token_lost",
+     "consensus_timeouts"});
 
 }  // namespace
 
-void TotemCounters::refresh(const Read& read) {
+void TotemCounters::refresh(const Read& read, SteadyTime now) {
   // If a call fails, the next reading is a whole one.
-  const bool was_forming = std::exchange(was_forming_, true);
-  const bool was_sending = std::exchange(was_sending_, true);
-  update(independent_keys, read);
-  bool is_forming = update(signs_of_forming, read);
-  if (is_forming || was_forming) {
-    is_forming = update(keys_of_forming, read) || is_forming;
+  const bool was_forming = std::exchange(may_be_forming_, true);
+  // In this order, a ring that is counted has all of its joins counted, too.
+  const bool has_formed = update("operational_entered", read);
+  const bool has_joined = update("memb_join_tx", read);
+  for (const std::string_view key : independent_keys) {
+    update(key, read);
   }
-  bool is_sending = update(signs_of_sending, read) || is_forming;
-  if (is_sending || was_sending) {
-    // The backlog is an average, which falls after the last message.
-    is_sending = update(keys_of_sending, read) || is_sending || at("avg_backlog_calc") != 0U;
+  bool has_moved = false;
+  if (whole_.is_due(now) || was_forming || has_formed || has_joined) {
+    for (const std::string_view key : keys_of_forming) {
+      has_moved = update(key, read) || has_moved;
+    }
   }
-  was_forming_ = is_forming;
-  was_sending_ = is_sending;
+  // After a ring, the joins may belong to the next one. One more reading shows that.
+  is_unfinished_ = !has_formed && (is_unfinished_ || has_joined);
+  may_be_forming_ = is_unfinished_ || has_joined || has_moved;
 }
 
-bool TotemCounters::update(std::span<const std::string_view> keys, const Read& read) {
-  bool has_moved = false;
-  for (const std::string_view key : keys) {
-    const auto value = read(key);
-    has_moved = std::exchange(values_[key], value) != value || !value || has_moved;
-  }
-  return has_moved;
+bool TotemCounters::update(std::string_view key, const Read& read) {
+  const auto value = read(key);
+  return std::exchange(values_[key], value) != value || !value;
 }
 
 }  // namespace corosync_exporter::watch

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Totem's statistics, read with half of the calls in calm. Each call wakes corosync, so counters
-// that can only move together with another one are read only then. A node also receives its own
-// multicasts, so the counters of received messages show whether it has sent any.
+// Totem's statistics, read with two thirds of the calls in calm. Each call wakes corosync, so the
+// counters of forming a ring are read only while totem forms one. What this node receives does not
+// show that, because it may hear nothing, not even itself. But it sends joins first, and it is done
+// when it has entered the operational state.
 //
 // Threads: the collector's; it waits for corosync. Errors: those of `read`.
 #pragma once
@@ -10,8 +11,10 @@
 #include <functional>
 #include <map>
 #include <optional>
-#include <span>
 #include <string_view>
+
+#include "base/time.h"
+#include "watch/whole_readings.h"
 
 namespace corosync_exporter::watch {
 
@@ -20,20 +23,20 @@ class TotemCounters {
   // Reads a key without its prefix, such as "mcast_tx". Empty if there is none.
   using Read = std::function<std::optional<std::uint64_t>(std::string_view)>;
 
-  void refresh(const Read& read);
+  void refresh(const Read& read, SteadyTime now);
   // REQUIRES: refresh() has returned, and reads this key.
   [[nodiscard]] std::optional<std::uint64_t> at(std::string_view key) const {
     return values_.at(key);
   }
 
  private:
-  // Returns whether one has moved, or is unknown.
-  bool update(std::span<const std::string_view> keys, const Read& read);
+  // Returns whether it has moved, or is unknown.
+  bool update(std::string_view key, const Read& read);
 
   std::map<std::string_view, std::optional<std::uint64_t>> values_;
-  // At the last reading. What began just before it may have ended just after it.
-  bool was_forming_ = true;
-  bool was_sending_ = true;
+  WholeReadings whole_;
+  bool is_unfinished_ = false;  // totem has sent joins, and formed no ring since
+  bool may_be_forming_ = true;
 };
 
 }  // namespace corosync_exporter::watch

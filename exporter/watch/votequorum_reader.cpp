@@ -8,6 +8,8 @@ using namespace model;
 namespace {
 
 constexpr NodeId own_node{0};  // votequorum_getinfo(3): 0 asks about the node itself
+// Two, and after 3.1.10 one for the quorum device of each node (PROCESSOR_COUNT_MAX).
+constexpr int most_callbacks = 400;
 
 NodeVotes node_votes(const votequorum_info& info) {
   const auto has = [&](unsigned int flag) { return (info.flags & flag) != 0; };
@@ -43,6 +45,13 @@ Votes cluster_votes(const votequorum_info& own) {
   return votes;
 }
 
+// `context`: the address of an optional<RingId>.
+void take_ring(votequorum_handle_t /*handle*/, std::uint64_t context, votequorum_ring_id_t ring,
+               std::uint32_t /*count*/, std::uint32_t* /*nodes*/) noexcept {
+  *reinterpret_cast<std::optional<RingId>*>(context) =  // NOLINT(performance-no-int-to-ptr)
+      RingId{.leader = NodeId{ring.nodeid}, .sequence = ring.seq};
+}
+
 }  // namespace
 
 VotequorumReader::VotequorumReader(Calls& calls)
@@ -50,8 +59,9 @@ VotequorumReader::VotequorumReader(Calls& calls)
       connection_{connect<votequorum_finalize>(
           calls, "votequorum_initialize",
           [](auto* handle) {
-            votequorum_callbacks_t no_callbacks{};
-            return votequorum_initialize(handle, &no_callbacks);
+            votequorum_callbacks_t callbacks{};
+            callbacks.votequorum_nodelist_notify_fn = take_ring;
+            return votequorum_initialize(handle, &callbacks);
           },
           "votequorum_fd_get", votequorum_fd_get)} {}
 
@@ -67,6 +77,25 @@ VotesRead VotequorumReader::votes(const std::vector<NodeId>& voters) {
     }
   }
   return reading;
+}
+
+// CS_TRACK_CURRENT subscribes to nothing. Corosync queues the callbacks before it answers, with the
+// ring of votequorum_sync_init (votequorum.c).
+RingId VotequorumReader::newest_ring() {
+  ring_.reset();
+  calls_.make("votequorum_trackstart", descriptor(), [&] {
+    return votequorum_trackstart(connection_.handle(), reinterpret_cast<std::uintptr_t>(&ring_),
+                                 CS_TRACK_CURRENT);
+  });
+  // A newer corosync may add callbacks that the library does not know, which ends a dispatch.
+  cs_error_t code = CS_OK;
+  for (int i = 0; i < most_callbacks && code != CS_ERR_TRY_AGAIN; ++i) {
+    code = votequorum_dispatch(connection_.handle(), CS_DISPATCH_ONE_NONBLOCKING);
+  }
+  if (!ring_) {
+    throw CorosyncError{"votequorum_dispatch", CS_ERR_LIBRARY};
+  }
+  return *ring_;
 }
 
 std::optional<votequorum_info> VotequorumReader::info(NodeId id) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads the votes from votequorum.
+// Reads the votes and totem's newest ring from votequorum.
 //
 // Threads: the collector's; it waits for corosync.
 // Errors: CorosyncError, CancelledError.
@@ -19,10 +19,16 @@ namespace corosync_exporter::watch {
 class VotequorumReader {
  public:
   explicit VotequorumReader(Calls& calls);
+  // The callback knows its address.
+  VotequorumReader(const VotequorumReader&) = delete;
+  VotequorumReader& operator=(const VotequorumReader&) = delete;
 
   // `voters`: the nodes that votequorum's quorum callback has named. For other nodes, votequorum
   // would return garbage.
   [[nodiscard]] model::VotesRead votes(const std::vector<model::NodeId>& voters);
+
+  // Also if its sync has only begun. Subscribers hear of a ring at the end of its sync, or never.
+  [[nodiscard]] model::RingId newest_ring();
 
   [[nodiscard]] int descriptor() const noexcept { return connection_.descriptor(); }
 
@@ -30,6 +36,7 @@ class VotequorumReader {
   [[nodiscard]] std::optional<votequorum_info> info(model::NodeId id);
 
   Calls& calls_;
+  std::optional<model::RingId> ring_;  // written by the callback
   Connection<votequorum_finalize> connection_;
 };
 

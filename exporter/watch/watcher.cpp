@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/clock.h"
+#include "model/view.h"
 
 namespace corosync_exporter::watch {
 
@@ -71,6 +72,7 @@ void Watcher::connected(std::unique_ptr<Subscription> subscription) {
   subscription_ = std::move(subscription);
   retry_.cancel();
   read_ = false;
+  proof_pause_ = timing_.first_proof_after;
   for (const int descriptor : subscription_->descriptors()) {
     loop_.on_readable(descriptor, [this] { receive(); });
   }
@@ -160,6 +162,25 @@ void Watcher::finished(const Collector::Done& done) {
   if (done.began >= polled_at_) {  // it belongs to the last poll
     prove_life();
   }
+  if (done.statistics) {
+    seek_proof();
+  }
+}
+
+// A proof needs two readings with a token in between. A new connection should not wait a whole poll
+// interval for the second one, unless corosync is busy.
+void Watcher::seek_proof() {
+  const SteadyTime now = current_moment().steady;
+  const View view{state(), now};
+  const bool is_known = view.is_settled() || view.is_unsettled();
+  if (!proof_pause_ || is_known || !subscription_->has_provider() ||
+      !is_current(state(), Source::cmap, now) || busy_told_ ||
+      *proof_pause_ >= timing_.poll_interval) {
+    proof_pause_.reset();
+    return;
+  }
+  poll_.start(*proof_pause_);
+  *proof_pause_ *= 2;
 }
 
 void Watcher::lost(const CorosyncError& error) {

@@ -41,6 +41,8 @@ class Watcher {
   [[nodiscard]] bool is_settled() const {
     return subscription_ ? read_ : state().disconnected_by.has_value();
   }
+  // Whether it still reads more often than usual, to find out if the membership is settled.
+  [[nodiscard]] bool seeks_proof() const { return subscription_ && proof_pause_.has_value(); }
 
   // Unsubscribes and ends the threads. Returns false if corosync does not answer within `patience`;
   // then end the process with _exit.
@@ -60,6 +62,7 @@ class Watcher {
   void finished(const Collector::Done& done);
   void ask(Request request);  // the collector, for readings
   void poll();
+  void seek_proof();
   void check_calls();  // while a call is under way
   void look_for_silence();
   void wait_for_silence();
@@ -73,11 +76,12 @@ class Watcher {
 
   Chronicle chronicle_;
   ConnectionLife life_;
-  bool read_ = false;       // everything, since `subscription_` began
-  bool hang_told_ = false;  // logged: the call that connects is not answered
-  bool busy_told_ = false;  // logged: corosync does not answer readings
-  SteadyTime polled_at_;    // last
-  bool probed_ = false;     // since the last poll
+  bool read_ = false;                    // everything, since `subscription_` began
+  bool hang_told_ = false;               // logged: the call that connects is not answered
+  bool busy_told_ = false;               // logged: corosync does not answer readings
+  SteadyTime polled_at_;                 // last
+  bool probed_ = false;                  // since the last poll
+  std::optional<Duration> proof_pause_;  // until the next poll, while it seeks the first proof
   std::unique_ptr<Subscription> subscription_;
 
   Timer retry_;

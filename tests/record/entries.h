@@ -45,6 +45,10 @@ class Script {
     stamp_.lost_for = state == QuorumState::lost ? std::optional<Duration>{0s} : std::nullopt;
     return *this;
   }
+  Script& unsettled(std::optional<Duration> lasted) {
+    stamp_.unsettled_for = lasted;
+    return *this;
+  }
   Script& boot(std::string id) {
     boot_ = std::move(id);
     return quorum(QuorumState::unknown);
@@ -161,6 +165,9 @@ inline std::vector<RecordEntry> entries_of_added_kinds() {
   script.tell({.kind = ChangeKind::sync_stuck, .lasted = 5s});
   script.tell({.kind = ChangeKind::ring_faulty, .ring = 1});
   script.tell({.kind = ChangeKind::ring_recovered, .ring = 1});
+  script.unsettled(9s).tell({.kind = ChangeKind::membership_unsettled, .lasted = 9s});
+  script.tell(ChangeKind::network_fault).tell(ChangeKind::network_fault_over);
+  script.unsettled({}).tell({.kind = ChangeKind::membership_settled, .lasted = 12s});
   return script.entries();
 }
 

@@ -36,6 +36,9 @@ Storage failing_storage() {
   std::vector<RecordEntry> entries = entries_of_added_kinds();
   std::ranges::copy(entries_of_version_1(), std::back_inserter(entries));
   Storage storage = storage_with(entries);
+  History history = *storage.history;
+  history.resets.newest.value().last_entry.unsettled_for = 4s;
+  storage.history = std::make_shared<const History>(history);
   storage.up = false;
   storage.problem = "cannot write /var/lib/record-00000002.jsonl: Read-only file system";
   storage.unsynced = 12500ms;

@@ -121,37 +121,44 @@ TEST_F(SymptomsTest, ACrashHasItsSignsWhetherTheyAreReadBeforeOrAfterTheRing) {
 }
 
 TEST_F(SymptomsTest, LinksThatAreDownAfterALongSyncAreNoSign) {
-  form_ring(ids({1, 2}), ids({3}), 8s);
+  form_ring(ids({1, 2}), ids({3}), 6s);
   read_link(false);
   read_totem();
-  EXPECT_THAT(sentences(), ElementsAre("node3 left", "The sync of the new membership took 8 s",
+  EXPECT_THAT(sentences(), ElementsAre("node3 left", "The sync of the new membership took 6 s",
                                        "Link 0 to node3 down",
                                        "Before node3 left, no lost token was seen here"));
 }
 
 TEST_F(SymptomsTest, ASyncThatCorosyncDoesNotAnnounceIsToldOnce) {
-  for (const bool is_first_read :
-       {true, false}) {  // the counter and the callback overtake each other
-    wait(5s);
-    counters.entered[TotemPhase::operational] += is_first_read ? 1 : 0;
-    read_totem();
-    form_ring(ids({1, 2, 3}));
-    read_totem();
-    counters.entered[TotemPhase::operational] += is_first_read ? 0 : 1;
-    read_totem(5s);
-    read_totem(5s);
-  }
+  take(NewestRingRead{ring(1, 2)});  // the reading and the callback overtake each other
+  form_ring(ids({1, 2, 3}));
+  form_ring(ids({1, 2, 3}));
+  take(NewestRingRead{ring(1, 2)});
+  read_totem(5s);
   EXPECT_THAT(sentences(), IsEmpty());
 
-  ++counters.entered[TotemPhase::operational];
   for (int poll = 0; poll < 3; ++poll) {
-    read_totem(5s);
+    wait(5s);
+    take(NewestRingRead{ring(1, 4)});
   }
   form_ring(ids({1, 2, 3}));
-  EXPECT_THAT(sentences(),
-              ElementsAre("A new ring has formed, but its sync has not ended after 5 s, so the "
-                          "membership shown is old",
-                          "The sync of the new membership took 10 s"));
+  EXPECT_THAT(
+      sentences(),
+      ElementsAre("A new ring has formed, but its sync has not ended after 5 s, so the "
+                  "membership shown is old",
+                  "Quorum in doubt: a change of the membership has not ended after 10 s",
+                  "The sync of the new membership took 10 s", "The membership settled after 10 s"));
+}
+
+TEST_F(SymptomsTest, ASuspectedNetworkFaultHasABeginningAndAnEnd) {
+  for (const bool is_suspected : {true, true, false, false}) {
+    counters.network_fault = is_suspected;
+    read_totem(5s);
+  }
+  EXPECT_THAT(
+      sentences(),
+      ElementsAre("Corosync cannot form a ring, and suspects a firewall or the network interface",
+                  "Corosync no longer suspects the network"));
 }
 
 TEST_F(SymptomsTest, APauseHasItsLength) {

@@ -165,7 +165,7 @@ TEST_F(CollectorTest, ReportsReadingsWithTheirTime) {
 TEST_F(CollectorTest, ReportsEachSourceAsSoonAsItIsRead) {
   fake_corosync::hang("cmap_get");
   collector_->read({.has_provider = true});
-  const auto reports = wait_until([](const Reports& so_far) { return so_far.size() >= 2; });
+  const auto reports = wait_until([](const Reports& so_far) { return so_far.size() >= 3; });
   EXPECT_EQ(count<VotesRead>(reports), 1U);
   EXPECT_EQ(count<SourceRead>(reports), 1U);
   EXPECT_TRUE(fake_corosync::wait_until_hanging("cmap_get"));

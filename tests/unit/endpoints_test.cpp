@@ -32,7 +32,13 @@ class EndpointsTest : public ::testing::Test {
     ClusterState state = story.state();
     state.clock = current_moment();
     if (state.present) {
-      state.present->last_word = current_moment().steady;
+      const SteadyTime now = current_moment().steady;
+      state.present->last_word = now;
+      if (Settlement& settlement = state.present->settlement; settlement.proven()) {
+        settlement = {};
+        settlement.see_verdict(ring(1, 4), now);
+        settlement.see_verdict(ring(1, 8), now);
+      }
     }
     for (auto& [source, status] : state.sources) {
       status.last_success = current_moment().steady;
@@ -258,6 +264,8 @@ TEST_F(EndpointsTest, TheFrontPageHasRelativeLinksToTheOtherPages) {
 TEST_F(EndpointsTest, TheFrontPageShowsThePresentState) {
   EXPECT_NE(get("/").body.find(">Unknown</h1>"), std::string::npos);
   publish(three_quorate());
+  EXPECT_NE(get("/").body.find(">Quorate, unconfirmed</h1>"), std::string::npos);
+  publish(three_quorate().pass_tokens());
   EXPECT_NE(get("/").body.find(">Quorate</h1>"), std::string::npos);
   EXPECT_EQ(header(get("/"), "Cache-Control"), "no-store");
   EXPECT_EQ(header(get("/"), "Referrer-Policy"), "no-referrer");

@@ -1133,12 +1133,17 @@ cs_error_t votequorum_trackstart(votequorum_handle_t handle, uint64_t context, u
       Service::votequorum, "votequorum_trackstart", handle, Waits::yes,
       [&](Connection& connection) {
         const votequorum_callbacks_t& callbacks = connection.votequorum_callbacks;
-        if (callbacks.votequorum_quorum_notify_fn == nullptr ||
-            callbacks.votequorum_expectedvotes_notify_fn == nullptr ||
-            callbacks.votequorum_nodelist_notify_fn == nullptr) {
+        const bool subscribes = flags != CS_TRACK_CURRENT;
+        if (callbacks.votequorum_nodelist_notify_fn == nullptr ||
+            (subscribes && (callbacks.votequorum_quorum_notify_fn == nullptr ||
+                            callbacks.votequorum_expectedvotes_notify_fn == nullptr))) {
           corosync().complain("votequorum_trackstart: without a callback");
         }
         connection.votequorum_context = context;
+        if (!subscribes) {
+          connection.queue(fake_corosync::votequorum_nodelist()(handle, connection));
+          return CS_OK;
+        }
         if (corosync().cluster_.version < fake_corosync::Version::v2_4) {
           connection.queue(fake_corosync::misread_votequorum_quorum(handle, connection));
         } else if ((flags & (CS_TRACK_CURRENT | CS_TRACK_CHANGES)) != 0) {

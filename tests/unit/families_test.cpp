@@ -115,12 +115,17 @@ TEST(KnownTest, EachReadingIsKnownSeparately) {
   story.read(VotesRead{});
   EXPECT_EQ(known(), (Known{.present = true, .votes = true}));
   story.read(ConfigurationRead{});
-  EXPECT_EQ(known(), (Known{.present = true, .votes = true, .configuration = true}));
-  story.read(LocalNodeRead{});
   EXPECT_EQ(known(),
-            (Known{.present = true, .votes = true, .configuration = true, .reachability = true}));
+            (Known{.present = true, .settled = true, .votes = true, .configuration = true}));
+  story.read(LocalNodeRead{});
+  EXPECT_EQ(known(), (Known{.present = true,
+                            .settled = true,
+                            .votes = true,
+                            .configuration = true,
+                            .reachability = true}));
   story.then(ReadingFailed{.source = Source::votequorum});
-  EXPECT_EQ(known(), (Known{.present = true, .configuration = true, .reachability = true}));
+  EXPECT_EQ(known(),
+            (Known{.present = true, .settled = true, .configuration = true, .reachability = true}));
 }
 
 TEST(KnownTest, NothingIsKnownDuringSilence) {

@@ -36,10 +36,12 @@ class LinkTrafficTest : public ::testing::Test {
   }
   LinkTraffic::Counters refreshed(LinkTraffic& reader) {
     calls = 0;
-    return reader.refresh([this](const std::string& key) {
-      ++calls;
-      return keys[key];
-    });
+    return reader.refresh(
+        [this](const std::string& key) {
+          ++calls;
+          return keys[key];
+        },
+        now);
   }
   LinkTraffic::Counters read_whole() {
     LinkTraffic fresh;
@@ -47,6 +49,7 @@ class LinkTrafficTest : public ::testing::Test {
   }
 
   std::map<std::string, std::uint64_t> keys;
+  SteadyTime now{};
   std::uint64_t ping_bytes = 80;
   int calls = 0;
   LinkTraffic traffic;
@@ -60,6 +63,15 @@ TEST_F(LinkTrafficTest, CalmCostsHalfOfTheCalls) {
   const auto counters = refreshed(traffic);
   EXPECT_EQ(calls, 12);
   EXPECT_EQ(counters.at(model::Traffic::pong).transmit_bytes, 160);
+}
+
+TEST_F(LinkTrafficTest, ACounterThatMovesWithoutItsTotalIsReadWithinAMinute) {
+  refreshed(traffic);
+  ++keys["tx_pmtu_errors"];
+  for (int poll = 1; poll <= 12; ++poll) {
+    now += std::chrono::seconds{5};
+    EXPECT_EQ(refreshed(traffic).at(model::Traffic::pmtu).transmit_errors, poll == 12 ? 1 : 0);
+  }
 }
 
 TEST_F(LinkTrafficTest, EachReadingEqualsAWholeOneWhateverHappens) {
@@ -97,13 +109,15 @@ class TotemCountersTest : public ::testing::Test {
   }
   void refresh() {
     calls = 0;
-    counters.refresh([this](std::string_view key) {
-      if (key == failing) {
-        throw std::runtime_error{"cancelled"};
-      }
-      ++calls;
-      return keys[std::string{key}];
-    });
+    counters.refresh(
+        [this](std::string_view key) {
+          if (key == failing) {
+            throw std::runtime_error{"cancelled"};
+          }
+          ++calls;
+          return keys[std::string{key}];
+        },
+        now);
   }
   // Raises these counters, and expects that the next reading has all values.
   void expect_after(std::initializer_list<const char*> raised) {
@@ -117,19 +131,22 @@ class TotemCountersTest : public ::testing::Test {
   }
 
   std::map<std::string, std::uint64_t> keys;
+  SteadyTime now{};
   std::string failing;
   int calls = 0;
   TotemCounters counters;
 };
 
-TEST_F(TotemCountersTest, CalmCostsLessThanHalfOfTheCalls) {
+TEST_F(TotemCountersTest, CalmCostsTwoThirdsOfTheCalls) {
   expect_after({"orf_token_rx", "memb_merge_detect_rx", "rx_msg_dropped"});
-  EXPECT_EQ(calls, 12);
+  EXPECT_EQ(calls, 18);
   EXPECT_EQ(keys.size(), 27);
 }
 
 TEST_F(TotemCountersTest, FollowsEachStepOfANewRing) {
   expect_after({"operational_token_lost", "gather_entered", "memb_join_tx", "memb_join_rx"});
+  expect_after({});
+  expect_after({});
   expect_after({"commit_entered", "memb_commit_token_tx"});
   expect_after({"memb_commit_token_rx", "recovery_entered"});
   expect_after({});
@@ -137,17 +154,29 @@ TEST_F(TotemCountersTest, FollowsEachStepOfANewRing) {
   expect_after({"operational_entered", "mcast_tx"});
 }
 
-TEST_F(TotemCountersTest, FollowsMessagesAndTheirBacklog) {
-  expect_after({"token_hold_cancel_tx", "token_hold_cancel_rx"});
-  expect_after({"mcast_tx", "mcast_retx", "mcast_rx", "avg_backlog_calc"});
-  expect_after({});
-  expect_after({});
-  keys["avg_backlog_calc"] = 0;
-  expect_after({});
+TEST_F(TotemCountersTest, FollowsANodeThatHearsNothingNotEvenItself) {
+  for (const char* const sent : {"token_hold_cancel_tx", "mcast_tx", "mcast_retx"}) {
+    expect_after({sent});
+  }
+  expect_after({"operational_token_lost", "gather_entered", "memb_join_tx"});
+  expect_after({"consensus_timeouts", "gather_token_lost", "memb_join_tx"});
+}
+
+TEST_F(TotemCountersTest, ReadsEachCounterWithinAMinuteWhateverThePollInterval) {
+  for (const int seconds : {5, 25, 50}) {
+    for (int round = 0; round < 3; ++round) {
+      ++keys["commit_token_lost"];
+      for (int passed = seconds; passed <= 60; passed += seconds) {
+        now += std::chrono::seconds{seconds};
+        refresh();
+      }
+      EXPECT_EQ(counters.at("commit_token_lost"), keys["commit_token_lost"]) << seconds;
+    }
+  }
 }
 
 TEST_F(TotemCountersTest, AReadingThatFailedHalfWayHidesNothing) {
-  ++keys["memb_join_rx"];
+  ++keys["memb_join_tx"];
   ++keys["consensus_timeouts"];
   failing = "gather_entered";
   EXPECT_THROW(refresh(), std::runtime_error);

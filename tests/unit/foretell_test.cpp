@@ -281,7 +281,7 @@ TEST(ForetellTest, NothingIsForetoldFromAnUnknownState) {
   Story story = read(three_quorate());
   EXPECT_EQ(asked(read(three_quorate(), 2), {"1"}).cause, Cause::not_read) << "old votes";
   Story isolated = read(three_quorate());
-  isolated.read(TotemRead{{.network_fault = true}});
+  isolated.then(RingActivityRead{{.tokens = 9, .joins = 9}});
   EXPECT_EQ(asked(isolated, {"1"}).cause, Cause::forming) << "the membership may be old";
   story.node_list({.ring = ring(1, 12), .members = ids({1, 2})});
   EXPECT_EQ(asked(story, {"1"}).cause, Cause::forming);

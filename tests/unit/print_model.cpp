@@ -81,6 +81,13 @@ struct PrintEvent {
   std::string operator()(const TotemRead& event) const {
     return "TotemRead{" + text(event.totem) + "}";
   }
+  std::string operator()(const NewestRingRead& event) const {
+    return "NewestRingRead{" + text(event.ring) + "}";
+  }
+  std::string operator()(const RingActivityRead& event) const {
+    return "RingActivityRead{tokens " + text(event.activity.tokens) + " joins " +
+           text(event.activity.joins) + " rings " + text(event.activity.rings) + "}";
+  }
   std::string operator()(const SourceRead& event) const {
     return "SourceRead{" + text(event.source) + "}";
   }
@@ -242,10 +249,11 @@ void PrintTo(const Verdict& verdict, std::ostream* out) {
 void PrintTo(const Present& present, std::ostream* out) {
   *out << "{has_provider " << present.has_provider << " last_word " << text(present.last_word)
        << " silence_told " << present.silence_told << " membership " << text(present.membership)
-       << " verdict " << text(present.verdict) << " voters " << text(present.voters)
-       << " device_infos " << text(present.device_infos) << " votes " << text(present.votes)
-       << " wait_for_all_status " << present.wait_for_all_status << " device "
-       << text(present.device) << " rules " << text(present.rules) << " reachability "
+       << " verdict " << text(present.verdict) << " proven " << text(present.settlement.proven())
+       << " unsettled_since " << text(present.settlement.unsettled_since()) << " voters "
+       << text(present.voters) << " device_infos " << text(present.device_infos) << " votes "
+       << text(present.votes) << " wait_for_all_status " << present.wait_for_all_status
+       << " device " << text(present.device) << " rules " << text(present.rules) << " reachability "
        << text(present.reachability) << " link_statistics " << text(present.link_statistics)
        << " totem " << text(present.totem) << " running " << text(present.running)
        << " redundant_rings " << text(present.redundant_rings) << "}";

@@ -92,16 +92,17 @@ class ReadingsTest : public WatchTest {
 
 TEST_F(ReadingsTest, ReportsEverythingVotequorumFirst) {
   const auto events = read();
-  ASSERT_EQ(events.size(), 9U);
+  ASSERT_EQ(events.size(), 10U);
   EXPECT_TRUE(std::holds_alternative<VotesRead>(events[0]));
-  EXPECT_EQ(std::get<SourceRead>(events[1]).source, Source::votequorum);
-  EXPECT_TRUE(std::holds_alternative<ConfigurationRead>(events[2]));
-  EXPECT_TRUE(std::holds_alternative<LocalNodeRead>(events[3]));
-  EXPECT_TRUE(std::holds_alternative<ReachabilityRead>(events[4]));
-  EXPECT_EQ(std::get<SourceRead>(events[5]).source, Source::cfg);
-  EXPECT_TRUE(std::holds_alternative<TotemRead>(events[6]));
-  EXPECT_TRUE(std::holds_alternative<LinkStatisticsRead>(events[7]));
-  EXPECT_EQ(std::get<SourceRead>(events[8]).source, Source::cmap);
+  EXPECT_EQ(std::get<NewestRingRead>(events[1]).ring, ring(1, 8));
+  EXPECT_EQ(std::get<SourceRead>(events[2]).source, Source::votequorum);
+  EXPECT_TRUE(std::holds_alternative<ConfigurationRead>(events[3]));
+  EXPECT_TRUE(std::holds_alternative<LocalNodeRead>(events[4]));
+  EXPECT_TRUE(std::holds_alternative<ReachabilityRead>(events[5]));
+  EXPECT_EQ(std::get<SourceRead>(events[6]).source, Source::cfg);
+  EXPECT_TRUE(std::holds_alternative<TotemRead>(events[7]));
+  EXPECT_TRUE(std::holds_alternative<LinkStatisticsRead>(events[8]));
+  EXPECT_EQ(std::get<SourceRead>(events[9]).source, Source::cmap);
 }
 
 TEST_F(ReadingsTest, ANodeThatKnetDoesNotKnowIsAskedForAtMostOnceAMinute) {
@@ -136,7 +137,7 @@ TEST_F(ReadingsTest, ClosesItsConnectionsOnRequest) {
   read();
   readings_.disconnect();
   EXPECT_EQ(fake_corosync::open_handles(), 0U);
-  EXPECT_EQ(read().size(), 9U);
+  EXPECT_EQ(read().size(), 10U);
 }
 
 TEST_F(ReadingsTest, ReadsTheGivenNodes) {
@@ -156,7 +157,7 @@ TEST_F(ReadingsTest, DuringASyncOnlyVotequorumIsRead) {
   Request request = everything();
   request.syncing = true;
   const auto events = read(request);
-  ASSERT_EQ(events.size(), 2U);
+  ASSERT_EQ(events.size(), 3U);
   EXPECT_TRUE(has<VotesRead>(events));
   EXPECT_TRUE(has<SourceRead>(events));
   EXPECT_EQ(fake_corosync::calls("cmap_initialize"), 0U);
@@ -226,6 +227,20 @@ TEST_F(ReadingsTest, TotemMayBeTurnedOff) {
   EXPECT_TRUE(has<ReachabilityRead>(events));
   EXPECT_TRUE(has<LinkStatisticsRead>(events));
   EXPECT_FALSE(has<TotemRead>(events));
+}
+
+TEST_F(ReadingsTest, TheActivityOfTheRingIsReadEvenIfTotemIsTurnedOff) {
+  fake_corosync::change([](Cluster& cluster) {
+    cluster.statistics["stats.srp.orf_token_rx"] = std::uint64_t{11};
+    cluster.statistics["stats.srp.memb_join_tx"] = std::uint64_t{12};
+    cluster.statistics["stats.srp.operational_entered"] = std::uint64_t{13};
+    cluster.statistics["stats.srp.firewall_enabled_or_nic_failure"] = std::uint8_t{1};
+  });
+  for (const bool totem : {true, false}) {
+    Readings readings{calls_, drain_, Groups{.links = false, .totem = totem}, Timing{}};
+    EXPECT_EQ(all<RingActivityRead>(read(readings, everything())).at(0).activity,
+              (RingActivity{.tokens = 11, .joins = 12, .rings = 13, .network_fault = true}));
+  }
 }
 
 TEST_F(ReadingsTest, TheTotemSettingsComeFromTheConfiguration) {

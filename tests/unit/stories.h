@@ -198,6 +198,18 @@ inline Story sync_in_progress() {
       .wait(2s);
 }
 
+// A firewall drops all packets, also the node's own. Corosync sends joins, and announces nothing.
+inline Story unsettled() {
+  Story story = quorate();
+  Totem counters = totem();
+  counters.network_fault = true;
+  for (std::uint64_t joins = 100; joins <= 500; joins += 100) {
+    story.wait(5s).then(RingActivityRead{{.tokens = 1000, .joins = joins}});
+    story.read(VotesRead{votes(3, ids({1, 2, 3}))}).read(LocalNodeRead{id(1)});
+  }
+  return story.read(TotemRead{counters}).wait(1s);
+}
+
 inline Story no_provider() {
   Story story = Story{}.connect(false);
   story.node_list({.ring = ring(1, 8), .members = ids({1, 2})}).verdict(true, ring(0, 0)).wait(1ms);
@@ -373,7 +385,7 @@ inline Story mtu_fallen() {
   };
   read(522, 522).wait(5s);  // knet starts to search for the MTU
   read(1446, 1446).wait(5s);
-  return read(1446, 945).wait(5s);
+  return read(1446, 945).pass_tokens().wait(5s);
 }
 
 inline Story stale() { return quorate().wait(20s); }

@@ -80,11 +80,26 @@ class Story {
   Story& then(const Event& event) {
     look_at_clock();
     note(apply(state_, event, now_.steady));
+    for (const Change& change : follow_settlement(state_, now_.steady)) {
+      note({change});
+    }
     return *this;
   }
 
-  // A complete reading of one source.
-  Story& read(const Event& event) { return then(event).then(SourceRead{source_of(event)}); }
+  // A complete reading of one source. With the configuration, it finds that the ring works.
+  Story& read(const Event& event) {
+    then(event);
+    if (std::holds_alternative<ConfigurationRead>(event)) {
+      pass_tokens();
+    }
+    return then(SourceRead{source_of(event)});
+  }
+  // Two readings with a token in between, and no other ring than the announced one.
+  Story& pass_tokens() {
+    return then(RingActivityRead{{.tokens = ++tokens_}})
+        .then(NewestRingRead{})
+        .then(RingActivityRead{{.tokens = ++tokens_}});
+  }
 
   Story& connect(bool has_provider = true) { return then(Connected{.has_provider = has_provider}); }
   Story& disconnect() {
@@ -126,6 +141,7 @@ class Story {
 
   ClusterState state_;
   Moment now_ = beginning;
+  std::uint64_t tokens_ = 0;
   Timeline timeline_{beginning.steady};
   watch::Occasion occasion_;
 };

@@ -125,7 +125,8 @@ TEST(TimelineTest, ALinkToARemainingNodeHasItsOwnEntry) {
 
 TEST(TimelineTest, ALinkThatGoesDownLongAfterItsNodeHasItsOwnEntry) {
   Story story = linked_and_quorate();
-  story.then(formed(ring(1, 12), ids({2}))).wait(11s).then(links(false, true));
+  story.then(formed(ring(1, 12), ids({2}))).verdict(true, ring(1, 12));
+  story.wait(11s).then(links(false, true));
   EXPECT_EQ(kinds(story), (Kinds{{connected}, {nodes_left}, {links_down}}));
 }
 
@@ -409,7 +410,7 @@ TEST(TimelineTest, RepetitionsAfterMoreThanAnHourAreNotCombined) {
   const auto entries = [](Duration pause) {
     Story story = linked_and_quorate();
     for (std::uint64_t i = 0; i < 10; ++i) {
-      story.then(formed(ring(1, 12 + 4 * i), ids({2})));
+      story.then(formed(ring(1, 12 + 4 * i), ids({2}))).verdict(true, ring(1, 12 + 4 * i));
       for (Duration passed{}; passed < pause; passed += 10s) {
         story.wait(10s).then(Answered{story.now().steady});
       }

@@ -39,6 +39,13 @@ TEST_F(VotequorumReaderTest, ReadsAllFieldsOfTheVotes) {
   EXPECT_EQ(votes.nodes.size(), 3U);
 }
 
+TEST_F(VotequorumReaderTest, ReadsARingThatWasNotAnnouncedWithoutSubscribing) {
+  EXPECT_EQ(reader_.newest_ring(), ring(1, 8));
+  fake_corosync::change([](Cluster& cluster) { cluster.ring = {.nodeid = 2, .seq = 12}; });
+  EXPECT_EQ(reader_.newest_ring(), ring(2, 12));
+  EXPECT_EQ(fake_corosync::trackers(fake_corosync::Service::votequorum), 0U);
+}
+
 TEST_F(VotequorumReaderTest, TheExpectedVotesOfANodeCountWhileItIsAMember) {
   fake_corosync::change([](Cluster& cluster) {
     cluster.infos[2].node_expected_votes = 41;

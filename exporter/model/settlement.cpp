@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "model/settlement.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace corosync_exporter::model {
+
+void Settlement::see_ring(RingId ring, SteadyTime now) {
+  formed_ = std::max(formed_, ring.sequence);
+  look_for_sync(now);
+}
+
+void Settlement::see_verdict(RingId ring, SteadyTime now) {
+  const auto before = std::exchange(decided_, ring.sequence);
+  if (before && *before < ring.sequence && formed_ <= ring.sequence) {
+    syncing_since_.reset();
+    decided_at_ = now;
+    last_token_ = now;
+    prove(now);
+  }
+  look_for_sync(now);
+}
+
+void Settlement::see_newest_ring(RingId ring, SteadyTime now) {
+  is_newest_ring_read_ = true;
+  see_ring(ring, now);
+}
+
+void Settlement::see_activity(const RingActivity& activity, Duration token_timeout,
+                              SteadyTime now) {
+  const auto before = std::exchange(activity_, activity);
+  const bool was_cleared =
+      before && (activity.tokens < before->tokens || activity.joins < before->joins);
+  // Joins that led to a ring say nothing; whether that ring was announced shows in its id.
+  if (!before || was_cleared || activity.rings != before->rings) {
+    is_forming_ = false;
+    is_newest_ring_read_ = false;
+    return;
+  }
+  // Tokens also go round while a new ring recovers messages, so only a ring ends the forming.
+  is_forming_ = is_forming_ || activity.joins > before->joins;
+  if (activity.tokens > before->tokens) {
+    last_token_ = now;
+  }
+  if (!decided_ || decided_at_ > now - activity.lag || syncing_since_) {
+    return;  // there is no verdict, or the counters are older than it
+  }
+  // An idle ring holds the token for a fifth of the timeout, which may be more than a poll.
+  const bool has_tokens = now - last_token_ <= token_timeout / 2 + activity.lag;
+  if (is_forming_) {
+    disprove(now);
+  } else if (!has_tokens || activity.network_fault) {
+    proven_.reset();
+  } else if (is_newest_ring_read_ && (proven_ || last_token_ == now)) {
+    prove(now);
+  }
+}
+
+// Two threads report, so the times may be out of order.
+void Settlement::prove(SteadyTime now) {
+  proven_ = std::max(proven_.value_or(now), now);
+  unsettled_since_.reset();
+}
+
+void Settlement::disprove(SteadyTime now) {
+  proven_.reset();
+  unsettled_since_ = unsettled_since_.value_or(now);
+}
+
+void Settlement::look_for_sync(SteadyTime now) {
+  if (decided_ && *decided_ < formed_) {
+    syncing_since_ = syncing_since_.value_or(now);
+    disprove(now);
+  }
+}
+
+}  // namespace corosync_exporter::model
