@@ -63,6 +63,7 @@ add_library(watch STATIC
   watch/drain.cpp
   watch/error.cpp
   watch/generation.cpp
+  watch/host_lookup.cpp
   watch/membership_tracker.cpp
   watch/link_traffic.cpp
   watch/readings.cpp

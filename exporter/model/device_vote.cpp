@@ -41,7 +41,7 @@ bool is_vote_unproven(const View& view) {
 
 std::optional<DeviceRules> device_rules(const View& view) {
   const DeviceConfiguration* const device = view.configured_device();
-  if (device == nullptr || view.votes() == nullptr) {
+  if (device == nullptr || device->is_lookup_pending || view.votes() == nullptr) {
     return std::nullopt;
   }
   DeviceRules rules{.algorithm = algorithm_of(*device),

@@ -32,7 +32,8 @@ struct DeviceRules {
   bool may_be_late_after_crash = false;
   std::optional<NodeId> qnetd_node{};
 };
-// Empty if no device is configured, and while the configuration or the votes are unknown.
+// Empty if no device is configured, and while the configuration, the votes or the addresses of
+// qnetd are unknown.
 [[nodiscard]] std::optional<DeviceRules> device_rules(const View& view);
 
 // Whether the device would keep its vote without qnetd.

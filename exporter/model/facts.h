@@ -111,9 +111,11 @@ struct ClusterInfo {
 // The quorum device in corosync.conf (quorum.device), whether or not corosync-qdevice runs.
 struct DeviceConfiguration {
   std::string model{};
-  std::string host{};            // of corosync-qnetd; only with model net
-  std::string algorithm{};       // empty if not configured, which means ffsplit
-  bool is_this_machine = false;  // `host` is a name or an address of the exporter's machine
+  std::string host{};                    // of corosync-qnetd; only with model net
+  std::string algorithm{};               // empty if not configured, which means ffsplit
+  bool is_this_machine = false;          // `host` is a name or an address of the exporter's machine
+  std::vector<std::string> addresses{};  // of `host`; none if it cannot be resolved
+  bool is_lookup_pending = false;
   // How long votequorum waits for the device's vote, normally and in a membership sync.
   std::chrono::milliseconds timeout = std::chrono::seconds{10};
   std::chrono::milliseconds sync_timeout = std::chrono::seconds{30};

@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "base/parse_number.h"
+#include "model/node_list.h"
 
 namespace corosync_exporter::model {
 namespace {
@@ -434,16 +435,23 @@ Concerns concerns_about(const View& view, const std::vector<std::string>& names,
     concerns.membership_age = now - *changed;
   }
   const RunningConfiguration* const running = view.running_configuration();
+  concerns.is_configuration_unknown = !view.quorum_rules();
   concerns.reload_failed = running != nullptr && running->last_reload_succeeded == false;
   concerns.refusal = view.refusal_at_start();
+  concerns.listed_twice = listed_twice(view);
   const auto stopping = members_named(view, names);
   if (!stopping) {
     return concerns;
   }
+  concerns.may_reload_have_failed = running != nullptr && running->may_reload_have_failed &&
+                                    std::ranges::count(*stopping, view.local_node()) != 0;
   concerns.outdated = outdated_among(view, *stopping);
   if (view.membership()->members.size() < stopping->size() + 2) {
     return concerns;  // a node that remains alone needs no links
   }
+  concerns.has_faulty_ring = std::ranges::any_of(view.redundant_rings(), &RedundantRing::faulty);
+  concerns.are_links_unknown = running != nullptr && running->links > 1U &&
+                               view.reachability().empty() && view.redundant_rings().empty();
   for (const auto& [id, links] : view.reachability()) {
     if (view.last_link_to(id) && view.member(id) == true &&
         std::ranges::find(*stopping, id) == stopping->end()) {

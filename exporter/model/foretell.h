@@ -126,10 +126,15 @@ struct Concerns {
   // The other nodes may not be ready to take over services.
   std::optional<Duration> membership_age{};  // only if the membership changed within a minute
   std::vector<std::string> on_last_link{};   // names of other members with one link left of several
-  // Corosync may not start again. The first two are known only of this node, but all nodes should
-  // have the same file.
+  bool has_faulty_ring = false;              // of corosync 2
+  bool are_links_unknown = false;            // although there are several
+  // Corosync may not start again. All but the last are known only of this node, but all nodes
+  // should have the same file.
+  bool is_configuration_unknown = false;
   bool reload_failed = false;
+  bool may_reload_have_failed = false;  // only if this node stops
   std::optional<Refusal> refusal{};
+  std::optional<ListedTwice> listed_twice{};
   std::vector<std::string> outdated{};  // names of stopping nodes with an old totem.config_version
   bool operator==(const Concerns&) const = default;
 };

@@ -63,21 +63,26 @@ std::string plain_name(std::string_view text) {
 }
 
 bool is_short_for(const std::string& name, const std::string& full) {
-  return name.find('.') == std::string::npos && !is_ipv4(full) && full.starts_with(name + ".");
+  return !name.empty() && name.find('.') == std::string::npos && !is_ipv4(full) &&
+         full.starts_with(name + ".");
 }
 
 }  // namespace
 
-bool is_same_host(std::string_view one, std::string_view other) {
+bool is_equal_host(std::string_view one, std::string_view other) {
   if (one.empty() || other.empty()) {
     return false;
   }
   if (const auto groups = ipv6_groups(one)) {
     return groups == ipv6_groups(other);
   }
+  return plain_name(one) == plain_name(other);
+}
+
+bool is_same_host(std::string_view one, std::string_view other) {
   const std::string first = plain_name(one);
   const std::string second = plain_name(other);
-  return first == second || is_short_for(first, second) || is_short_for(second, first);
+  return is_equal_host(one, other) || is_short_for(first, second) || is_short_for(second, first);
 }
 
 std::optional<NodeId> qnetd_node(const View& view) {
@@ -85,7 +90,12 @@ std::optional<NodeId> qnetd_node(const View& view) {
   if (device == nullptr || device->model != "net") {
     return std::nullopt;
   }
-  const auto is_host = [&](const std::string& text) { return is_same_host(device->host, text); };
+  const bool is_unresolvable = device->addresses.empty() && !device->is_lookup_pending;
+  const auto is_host = [&](const std::string& text) {
+    const auto is_text = [&](const std::string& host) { return is_equal_host(host, text); };
+    return is_text(device->host) || std::ranges::any_of(device->addresses, is_text) ||
+           (is_unresolvable && is_same_host(device->host, text));
+  };
   for (const auto& [id, node] : view.state().nodes) {
     if ((node.name && is_host(*node.name)) || std::ranges::any_of(node.addresses, is_host)) {
       return id;

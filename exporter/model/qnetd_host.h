@@ -2,8 +2,7 @@
 // Finds out whether corosync-qnetd runs on a node of the cluster for which it votes. Its vote then
 // ends together with that node's.
 //
-// Pure. No name is resolved, so a host that is known only by another name is not found, nor is a
-// guest of a node.
+// Pure. A guest of a node is not found.
 #pragma once
 
 #include <optional>
@@ -14,12 +13,15 @@
 
 namespace corosync_exporter::model {
 
-// Whether both texts mean the same host: the same address in any spelling, or the same name in any
-// case. A name without a domain matches that name in every domain.
+// Whether both texts are the same address in any spelling, or the same name in any case.
+[[nodiscard]] bool is_equal_host(std::string_view one, std::string_view other);
+
+// The same, but a name without a domain also matches that name in every domain.
 [[nodiscard]] bool is_same_host(std::string_view one, std::string_view other);
 
-// The node that has quorum.device.net.host as its name or as the address of a link. This node, if
-// the host is this machine. Empty if there is no such node or no device, and while the
+// The node that has quorum.device.net.host, or an address of that host, as its name or as the
+// address of a link. This node, if the host is this machine. A name that only resembles a node's
+// counts if it cannot be resolved. Empty if there is no such node or no device, and while the
 // configuration is unknown.
 [[nodiscard]] std::optional<NodeId> qnetd_node(const View& view);
 

@@ -81,6 +81,7 @@ struct RunningConfiguration {
   std::optional<std::chrono::milliseconds> token_timeout{};
   std::optional<std::chrono::milliseconds> consensus_timeout{};
   std::optional<bool> last_reload_succeeded{};
+  bool may_reload_have_failed = false;  // before 3.1, after several that the exporter has not seen
   bool operator==(const RunningConfiguration&) const = default;
 };
 

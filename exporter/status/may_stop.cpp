@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <utility>
 
+#include "model/node_list.h"
 #include "status/words.h"
 
 namespace corosync_exporter::status {
@@ -85,9 +86,26 @@ std::vector<std::string> in_words(const model::Concerns& concerns) {
     texts.push_back((count == 1 ? "only one link to " : "only one link each to ") +
                     listed(concerns.on_last_link, count) + " is up");
   }
+  if (concerns.has_faulty_ring) {
+    texts.emplace_back("one of the redundant rings is faulty");
+  }
+  if (concerns.are_links_unknown) {
+    texts.emplace_back("it is not known whether all links are up");
+  }
   const std::string warning = "the node may not come back: ";
+  if (concerns.is_configuration_unknown) {
+    texts.push_back(warning + "the configuration of the answering node could not be read");
+  }
   if (concerns.reload_failed) {
     texts.push_back(warning + "the last reload of corosync.conf failed on the answering node");
+  }
+  if (concerns.may_reload_have_failed) {  // deploy/may-stop knows these words
+    texts.emplace_back(
+        "it is not known whether the last reload of corosync.conf failed; --local as root checks "
+        "the file");
+  }
+  if (concerns.listed_twice) {
+    texts.push_back(warning + reason_of(*concerns.listed_twice));
   }
   if (concerns.refusal) {
     texts.push_back(warning + "corosync will not start with this configuration, because " +

@@ -153,7 +153,7 @@ Html membership(const Status& status) {
     configured += node.configured ? 1 : 0;
     missing += node.missing ? 1 : 0;
     if (node.missing && names.size() < most) {
-      names.push_back(node.name);
+      names.push_back(unique_name(status, node));
     }
   }
   Html html;
@@ -604,7 +604,7 @@ Html nodes(const Status& status) {
     html << "<p class='summary'>none known yet</p></div></section>";
     return html;
   }
-  if (status.members) {
+  if (status.members && !status.is_overdue) {
     html << "<p class='summary'>" << counted(*status.members, "member");
     if (has_node_list(status)) {
       html << ", " << std::ranges::count_if(status.nodes, &NodeView::configured) << " configured";

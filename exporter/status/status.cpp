@@ -203,7 +203,7 @@ class Warnings {
     for (const NodeView& node : status_.nodes) {
       if (node.missing) {
         add({.kind = WarningKind::node_missing,
-             .message = node.name + " is not a member",
+             .message = unique_name(status_, node) + " is not a member",
              .node = node.id});
       }
       if (node.unlisted) {
@@ -477,6 +477,12 @@ VotesView view_of(const Votes& votes, std::optional<std::uint32_t> device_cast) 
 bool needs_each_member(const Status& status) {
   const auto needed = std::ranges::count(status.nodes, true, &NodeView::needed);
   return needed > 0 && static_cast<std::size_t>(needed) == status.members;
+}
+
+std::string unique_name(const Status& status, const NodeView& node) {
+  const bool is_shared = std::ranges::count(status.nodes, node.name, &NodeView::name) > 1;
+  return is_shared ? "the entry with id " + to_string(node.id) + " (also named " + node.name + ")"
+                   : node.name;
 }
 
 std::string label_of(const Status& status, NodeId id) {

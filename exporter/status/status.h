@@ -198,6 +198,9 @@ void for_each_newest_first(const Status& status, Tell tell) {
 // Whether quorum is lost if any member fails.
 [[nodiscard]] bool needs_each_member(const Status& status);
 
+// The node's name, or words that tell it from another node with that name.
+[[nodiscard]] std::string unique_name(const Status& status, const NodeView& node);
+
 // The name of the node, or its id if it has none.
 [[nodiscard]] std::string label_of(const Status& status, model::NodeId id);
 

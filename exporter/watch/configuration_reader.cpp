@@ -16,7 +16,6 @@
 #include "watch/cmap_keys.h"
 #include "watch/configuration_checksum.h"
 #include "watch/corosync2_keys.h"
-#include "watch/this_machine.h"
 
 namespace corosync_exporter::watch {
 
@@ -371,21 +370,44 @@ ConfigurationReader::ConfigurationReader(Calls& calls)
   }
 }
 
+void ConfigurationReader::forget_changed() {
+  if (cmap_.has_changed()) {
+    has_changed_ = true;
+    nodelist_.reset();
+    device_.reset();
+    link_transports_.reset();
+    settings_.reset();
+    has_version_.reset();
+    running_.reset();
+  }
+}
+
+// Before 3.1, a reload that cannot be parsed changes no key, and any other changes one. Of several
+// reloads since the last reading, it is unknown which ones have changed keys.
+void ConfigurationReader::follow_old_reloads() {
+  bool has_parsed = false;
+  std::uint64_t reloads = 0;
+  for (bool is_changing = true; is_changing;) {
+    reloads = read_reloads(cmap_).value_or(0);
+    forget_changed();
+    is_changing = std::exchange(has_changed_, false);
+    has_parsed = has_parsed || is_changing;
+  }
+  if (!reloads_) {
+    has_parsed = corosync2::was_reloaded(cmap_);
+  }
+  const std::uint64_t before = std::exchange(reloads_, reloads).value_or(0);
+  if (reloads > before) {
+    const bool is_unknown = has_parsed && reloads > before + 1;
+    was_last_reload_parsed_ = is_unknown ? std::nullopt : std::optional{has_parsed};
+  }
+}
+
 // The configuration may change between two calls, and each key takes a call. Then the part is read
 // again, so that no node gets the name of another one.
 template <class Part, class... More>
 const Part& ConfigurationReader::current(std::optional<Part>& part,
                                          Part (*read)(CmapReader&, More...), More... more) {
-  const auto forget_changed = [&] {
-    if (cmap_.has_changed()) {
-      nodelist_.reset();
-      device_.reset();
-      link_transports_.reset();
-      settings_.reset();
-      has_version_.reset();
-      running_.reset();
-    }
-  };
   for (forget_changed(); !part; forget_changed()) {
     part = read(cmap_, more...);
   }
@@ -393,13 +415,18 @@ const Part& ConfigurationReader::current(std::optional<Part>& part,
 }
 
 ConfigurationRead ConfigurationReader::cluster(const std::vector<NodeId>& nodes) {
-  const auto running = current(running_, read_running_configuration, generation_);
-  const bool has_version = current(has_version_, read_has_version);
-  auto device = current(device_, read_device);
-  if (device) {  // each time, because a floating address moves
-    is_device_here_ = is_this_machine(device->host).value_or(is_device_here_);
-    device->is_this_machine = is_device_here_;
+  if (generation_ < Generation::v3_1) {
+    follow_old_reloads();
   }
+  auto running = current(running_, read_running_configuration, generation_);
+  if (was_last_reload_parsed_ != true) {
+    RunningConfiguration doubtful = *running;
+    doubtful.last_reload_succeeded = was_last_reload_parsed_;
+    doubtful.may_reload_have_failed = !was_last_reload_parsed_.has_value();
+    running = std::move(doubtful);
+  }
+  const bool has_version = current(has_version_, read_has_version);
+  const auto device = current(device_, read_device);
   const auto& nodelist = current(nodelist_, read_nodelist, generation_);
   if (!info_) {
     info_ = {.cluster_name = cmap_.text("totem.cluster_name").value_or(""),
@@ -421,7 +448,7 @@ ConfigurationRead ConfigurationReader::cluster(const std::vector<NodeId>& nodes)
     }
     if (has_version) {
       reading.nodes[id].version =
-          cmap_.number("runtime.members." + to_string(id) + ".config_version");
+          cmap_.number(members_prefix(generation_) + to_string(id) + ".config_version");
     }
   }
   return reading;
@@ -435,16 +462,19 @@ RedundantRings ConfigurationReader::redundant_rings() {
   return generation_ == Generation::v2 ? corosync2::read_redundant_rings(cmap_) : RedundantRings{};
 }
 
-const Settings& ConfigurationReader::settings() {
-  // If corosync cannot parse corosync.conf, no tracked key changes: before 3.1 never, and from then
-  // on not the second time. Any other reload changes one, so `current` reads all settings again.
-  if (settings_ && (generation_ < Generation::v3_1 || settings_->last_reload_succeeded == false)) {
-    if (const auto reloads = read_reloads(cmap_); reloads != settings_->reloads) {
-      settings_->reloads = reloads;
-      settings_->last_reload_succeeded = false;
-    }
+Settings ConfigurationReader::settings() {
+  // If corosync 3.1 cannot parse corosync.conf a second time, no tracked key changes.
+  if (generation_ >= Generation::v3_1 && settings_ && settings_->last_reload_succeeded == false) {
+    settings_->reloads = read_reloads(cmap_);
   }
-  return current(settings_, read_settings, generation_);
+  Settings settings = current(settings_, read_settings, generation_);
+  if (reloads_) {
+    settings.reloads = reloads_;
+  }
+  if (was_last_reload_parsed_ == false) {
+    settings.last_reload_succeeded = false;
+  }
+  return settings;
 }
 
 }  // namespace corosync_exporter::watch

@@ -31,8 +31,8 @@ class ConfigurationReader {
   // Empty from corosync 3 on.
   [[nodiscard]] model::RedundantRings redundant_rings();
 
-  // `crypto` is empty if the keys do not show it.
-  [[nodiscard]] const model::Settings& settings();
+  // `crypto` is empty if the keys do not show it. Call cluster() first.
+  [[nodiscard]] model::Settings settings();
 
   [[nodiscard]] Generation generation() const noexcept { return generation_; }
   [[nodiscard]] int descriptor() const noexcept { return cmap_.descriptor(); }
@@ -43,8 +43,10 @@ class ConfigurationReader {
   template <class Part, class... More>
   const Part& current(std::optional<Part>& part, Part (*read)(CmapReader&, More...), More... more);
 
+  void forget_changed();
+  void follow_old_reloads();
+
   CmapReader cmap_;
-  bool is_device_here_ = false;  // the last answer of is_this_machine
   Generation generation_;
   // These cannot change while corosync runs, although a reload drops the keys of removed lines.
   std::optional<model::ClusterInfo> info_;
@@ -55,6 +57,10 @@ class ConfigurationReader {
   std::optional<model::Settings> settings_;
   std::optional<bool> has_version_;  // totem.config_version
   std::optional<model::Shared<model::RunningConfiguration>> running_;
+  // Before corosync 3.1:
+  std::optional<std::uint64_t> reloads_;
+  bool has_changed_ = false;  // a key, since `reloads_` was read
+  std::optional<bool> was_last_reload_parsed_ = true;
 };
 
 }  // namespace corosync_exporter::watch

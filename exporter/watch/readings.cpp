@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "watch/readings.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <exception>
 #include <utility>
 
 #include "base/clock.h"
+#include "watch/this_machine.h"
 
 namespace corosync_exporter::watch {
 
@@ -191,6 +193,9 @@ void Readings::read_cmap(const Request& request, const Report& report) {
   has_links_ = has_links_ && may_have_links;  // even if the next call fails
   ConfigurationRead reading = configuration.cluster(request.nodes);
   has_links_ = may_have_links && reading.info.transport == "knet";
+  if (reading.device) {
+    locate(*reading.device);
+  }
   if (groups_.links) {
     reading.redundant_rings = configuration.redundant_rings();
   }
@@ -204,6 +209,18 @@ void Readings::read_cmap(const Request& request, const Report& report) {
     }
   }
   report(reading);
+}
+
+// At each reading, because a floating address moves.
+void Readings::locate(DeviceConfiguration& device) {
+  const auto addresses = device_host_.addresses_of(device.host, current_moment().steady);
+  device.is_lookup_pending = !addresses;
+  device.addresses = addresses.value_or(HostLookup::Addresses{});
+  const auto is_here = [this](const std::string& host) {
+    return is_this_machine(host).value_or(is_device_here_);
+  };
+  is_device_here_ = is_here(device.host) || std::ranges::any_of(device.addresses, is_here);
+  device.is_this_machine = is_device_here_;
 }
 
 void Readings::read_cfg(SteadyTime now, bool urgent, const Report& report) {

@@ -22,6 +22,7 @@
 #include "watch/configuration_reader.h"
 #include "watch/drain.h"
 #include "watch/generation.h"
+#include "watch/host_lookup.h"
 #include "watch/statistics_reader.h"
 #include "watch/votequorum_reader.h"
 
@@ -89,6 +90,7 @@ class Readings {
   [[nodiscard]] Attempts& attempts(model::Source source);
   void read_votequorum(const Request& request, const Report& report);
   void read_cmap(const Request& request, const Report& report);
+  void locate(model::DeviceConfiguration& device);
   void read_cfg(SteadyTime now, bool urgent, const Report& report);
   // Returns the links to the other nodes. REQUIRES: `cfg_` is connected.
   [[nodiscard]] std::vector<model::LinkId> read_reachability(model::NodeId self, SteadyTime now,
@@ -125,6 +127,8 @@ class Readings {
   // Results of one reading that the next one needs
   bool has_links_ = false;  // only knet has statistics of links
   std::vector<std::string> link_transports_;
+  HostLookup device_host_;
+  bool is_device_here_ = false;
   std::optional<model::Settings> settings_;
   std::optional<model::Crypto> unconfigured_crypto_;  // in force if the configuration does not say
   std::vector<model::NodeId> configured_;             // nodes in the nodelist

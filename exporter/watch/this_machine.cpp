@@ -59,8 +59,8 @@ std::optional<bool> is_this_machine(const std::string& host) {
     return is_local(AF_INET6, address);
   }
   utsname machine{};
-  return model::is_same_host(host, "localhost") ||
-         (uname(&machine) == 0 && model::is_same_host(host, &machine.nodename[0]));
+  return model::is_equal_host(host, "localhost") ||
+         (uname(&machine) == 0 && model::is_equal_host(host, &machine.nodename[0]));
 }
 
 }  // namespace corosync_exporter::watch

@@ -194,12 +194,15 @@ class ClusterCase(unittest.TestCase):
                           f"node {exporter.node}'s page has {family} {labels or ''} {value}")
 
     def wait_until_read(self, exporter):
-        """Waits until the last reading of each source has succeeded, since the exporter is connected."""
+        """Waits until the last reading of each source has succeeded, since the exporter is connected, and it knows
+        whether the membership is settled."""
         sources = 3 if self.CONF.get('provider', True) else 2  # votequorum, cmap and cfg
 
         def are_read():
-            are_up = exporter.page().series('corosync_exporter_source_up').values()
-            return len(are_up) == sources and all(are_up)
+            page = exporter.page()
+            are_up = page.series('corosync_exporter_source_up').values()
+            is_judged = sources == 2 or 'corosync_membership_unsettled_seconds' in page.families()
+            return len(are_up) == sources and all(are_up) and is_judged
         wait_until(are_read, READ_SECONDS, f'the exporter of node {exporter.node} has read all sources')
 
     def wait_for_all_sources(self, exporter, seconds=NOTICE_SECONDS):

@@ -12,6 +12,7 @@ import sys
 import case
 import lab
 from exposition import labels
+from maintenance import MaintenanceCase
 from waiting import wait_until
 
 OFTEN = '--corosync.poll-interval=1s'
@@ -123,6 +124,29 @@ class ReloadTest(case.ClusterCase):
         self.assertIsNone(self.lab.run(1, 'corosync-cfgtool', '-R'))
         self.wait_for(exporter, 'corosync_config_last_reload_successful', 0)
         self.assertEqual([kind for kind in events(exporter) if 'reload' in kind], ['reload_failed', 'reloaded'])
+
+
+class MayStopTest(MaintenanceCase):
+    CONF = {'totem': {'config_version': 1}}
+
+    def test_strict_says_yes_only_if_the_node_comes_back(self):
+        for _ in range(2):
+            self.lab.reload(self.lab.conf())
+        self.start_exporters()
+        self.wait_for_script(1, ['--strict', '--local'], 0)
+        self.assertIn('not known whether the last reload', self.wait_for_script(2, ['--strict', 'node1'], 3))
+
+        (self.lab.etc(1) / 'corosync.conf').write_text(self.lab.conf().rstrip()[:-1])
+        self.assertIn('Missing closing brace', self.wait_for_script(1, ['--strict', '--local'], 3))
+        self.lab.run(1, 'corosync-cfgtool', '-R')
+        self.wait_for(self.exporters[1], 'corosync_config_last_reload_successful', 0)
+        self.assertIn('last reload of corosync.conf failed on', self.wait_for_script(2, ['--strict', 'node1'], 3))
+
+        self.lab.reload(self.lab.conf(totem={'config_version': 2}), others={1: self.lab.conf()})
+        wait_until(lambda: 'config_version is lower on node1' in self.run_script(2, ['node1']).stdout,
+                   case.NOTICE_SECONDS, 'a note names the old version')
+        (self.lab.etc(2) / 'corosync.conf').write_text(self.lab.conf(totem={'join': 10}))
+        self.assertIn('join timeout', self.wait_for_script(2, ['--strict', '--local'], 3))
 
 
 class WithoutNodeIdsTest(case.ClusterCase):

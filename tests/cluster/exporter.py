@@ -68,7 +68,7 @@ def serves_https():
 
 class Exporter:
     def __init__(self, lab, node, *flags, port, stderr, binary=None, run_as=(),
-                 client=namespaces.Client()):
+                 client=namespaces.Client(), host='127.0.0.1'):
         self.node = node
         self.port = port
         self.client = client  # one that the exporter accepts
@@ -79,7 +79,7 @@ class Exporter:
         with open(stderr, 'wb') as file:
             self._process = subprocess.Popen(
                 lab.command(node, *run_as, binary or program(),
-                            f'--web.listen-address=127.0.0.1:{port}', *flags),
+                            f'--web.listen-address={host}:{port}', *flags),
                 stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=file)
 
     def wait_until_serving(self):

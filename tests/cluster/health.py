@@ -135,6 +135,23 @@ def health_families(cluster, node):
     return {family: series for family, series in families.items() if series}
 
 
+def counters(cluster, node):
+    """The counters of totem and links: {(family, labels): value}. Empty if corosync does not answer."""
+    statistics = cluster.statistics(node, 'stats.knet.node', 'stats.ipcs.global.', 'stats.srp.')
+    if 'stats.srp.mcast_tx' not in statistics:
+        return {}
+    values = {(family, key): value for family, series in _totem_families(statistics).items()
+              for key, value in series.items() if family.endswith('_total')}
+    for (other, number), link in _links(node, statistics).items():
+        which = {'node_id': other, 'node': f'node{other}', 'link': number}
+        names = {(family, labels(**which)): name for family, name in _TURNS.items()}
+        names |= {(family, labels(**which, kind=kind)): name.format(kind)
+                  for family, name in _TRAFFIC.items() for kind in _KINDS}
+        if other in cluster.nodes:  # a reload may add and remove others
+            values |= {key: link[name] for key, name in names.items()}
+    return values
+
+
 def _link_families(cluster, node, cmap, statistics):
     names = lab.node_names(cmap)
     addresses = lab.link_addresses(cmap)

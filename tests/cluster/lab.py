@@ -20,6 +20,13 @@ PROGRAM = pathlib.Path(__file__).resolve().parents[2] / 'deploy' / 'lab'
 SETTLE_SECONDS = 40
 
 
+# For the section totem. This transport cannot encrypt.
+UDPU = {'transport': 'udpu', 'crypto_cipher': 'none', 'crypto_hash': 'none'}
+
+# The token and the messages that form a ring are shorter than this, the first message of a sync is longer.
+SYNC_BYTES = 400
+
+
 def _is_corosync_2():
     corosync = shutil.which('corosync', path=os.environ['PATH'] + ':/usr/sbin:/sbin')
     return bool(corosync) and b"version '2." in subprocess.run([corosync, '-v'], capture_output=True).stdout
@@ -44,6 +51,7 @@ class Lab:
         self._frozen = set()
         self._deaf = set()  # pairs of nodes
         self._losing = set()
+        self._blocked = {}  # {node: its rule}
 
     def up(self):
         self._conf_file.write_text(self.conf())
@@ -109,6 +117,14 @@ class Lab:
     def widen(self, node, other, link):
         self.run(node, 'iptables', '-D', *_long_packets(other, link))
 
+    def block(self, node, least_bytes=0):
+        """A firewall drops corosync's packets of at least this size to the node, also its own."""
+        self._blocked[node] = ('INPUT', '-p', 'udp', '-m', 'length', '--length', f'{least_bytes}:', '-j', 'DROP')
+        subprocess.run(self.command(node, 'iptables', '-A', *self._blocked[node]), check=True)
+
+    def unblock(self, node):
+        subprocess.run(self.command(node, 'iptables', '-D', *self._blocked.pop(node)), check=True)
+
     def lose(self, node, percent):
         """Drops this percentage of the packets to the node; 0 ends it."""
         self._lab('lose', node, percent)
@@ -161,6 +177,8 @@ class Lab:
             self.hear(*pair)
         for node in list(self._losing):
             self.lose(node, 0)
+        for node in list(self._blocked):
+            self.unblock(node)
         for node in sorted(self._off):
             self.start(node)
         if self._restore_conf:
@@ -304,11 +322,11 @@ class Lab:
         """The present end of the log, for log(since=...)."""
         return self.log_file(node).stat().st_size
 
-    def log(self, node, since=0):
+    def log(self, node, since=0, containing=(b'',)):
         with open(self.log_file(node), 'rb') as file:
             file.seek(since)
-            return [line for text in file.read().decode().splitlines()
-                    if (line := LogLine.of(text))]
+            return [line for text in file.read().splitlines()
+                    if any(words in text for words in containing) and (line := LogLine.of(text.decode()))]
 
     @property
     def _conf_file(self):

@@ -26,11 +26,14 @@ def url_of(node):
 
 
 class MaintenanceCase(case.ClusterCase):
+    HOSTS = ''  # more lines for /etc/hosts
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
         hosts = cls.work / 'hosts'
-        hosts.write_text('127.0.0.1 localhost\n' + ''.join(f'{address_of(n)} node{n}\n' for n in cls.lab.nodes))
+        hosts.write_text('127.0.0.1 localhost\n' + ''.join(f'{address_of(n)} node{n}\n' for n in cls.lab.nodes)
+                         + cls.HOSTS)
         for node in cls.lab.nodes:
             subprocess.run(cls.lab.command(node, 'mount', '--bind', hosts, '/etc/hosts'), check=True)
 
@@ -59,13 +62,16 @@ class MaintenanceCase(case.ClusterCase):
     def warnings(self, node):
         return {warning['kind'] for warning in self.exporters[node].status()['warnings']}
 
-    def wait_for_script(self, node, arguments, status):
+    def run_script(self, node, arguments, prefix=()):
+        return subprocess.run(self.lab.command(node, *prefix, SCRIPT, *arguments), capture_output=True, text=True,
+                              timeout=120)
+
+    def wait_for_script(self, node, arguments, status, prefix=()):
         """Runs deploy/may-stop on the node until it exits with this status, and returns its output."""
         def output():
-            done = subprocess.run(self.lab.command(node, SCRIPT, *arguments), capture_output=True, text=True,
-                                  timeout=120)
+            done = self.run_script(node, arguments, prefix)
             self.assertEqual(done.returncode, status, done.stdout + done.stderr)
-            self.assertNotRegex(done.stdout, 'is busy|been read yet|is forming')
+            self.assertNotRegex(done.stdout, 'is busy|been read yet|is forming|no recent proof')
             return done.stdout + done.stderr
         return wait_until(output, DECIDE_SECONDS, f'may-stop {arguments} exits with {status}')
 

@@ -51,6 +51,7 @@ class Faults:
         self.wires = {}
         self.parted = set()  # (from, to)
         self.deaf = set()  # pairs of nodes
+        self.blocked = set()
         self.losing = {}  # {node: the traffic of the others}
         self.full = set()  # nodes without free shared memory
         self.starved = {}  # {node of an exporter without free descriptors: its previous limits}
@@ -164,6 +165,14 @@ class Faults:
         self.lab.hear(node, other)
         self.deaf.discard((node, other))
 
+    def block(self, node, least_bytes):
+        self.lab.block(node, least_bytes)
+        self.blocked.add(node)
+
+    def unblock(self, node):
+        self.lab.unblock(node)
+        self.blocked.discard(node)
+
     def lose(self, node, percent):
         """Drops this percentage of packets to the node, while others send messages: their queues fill."""
         self.lab.lose(node, percent)
@@ -238,6 +247,8 @@ class Faults:
             self.join(*pair)
         for pair in sorted(self.deaf):
             self.hear(*pair)
+        for node in sorted(self.blocked):
+            self.unblock(node)
         for node in sorted(self.losing):
             self.lose_none(node)
         for node in sorted(self.full):

@@ -19,11 +19,11 @@ class Step:
 _FAULTS = {
     'kill': 3, 'stop': 2, 'freeze': 4, 'cut off': 3, 'part': 2, 'lengthen': 2,
     'deafen': 2, 'lose': 2, 'set votes': 1, 'expect': 1, 'reload': 1, 'fill shm': 1, 'starve': 1,
-    'kill exporter': 1, 'stop exporter': 1,
+    'kill exporter': 1, 'stop exporter': 1, 'block': 3,
 }
 _RELIEFS = {
     'start': 6, 'thaw': 5, 'heal': 5, 'join': 4, 'shorten': 4, 'hear': 3, 'lose none': 3,
-    'free shm': 4, 'feed': 4,
+    'free shm': 4, 'feed': 4, 'unblock': 3,
 }
 
 # Pauses between two steps, in seconds: from none to longer than corosync needs to notice a fault.
@@ -32,6 +32,8 @@ _PAUSES = (0, 0, 0.05, 0.3, 1, 2, 4, 8)
 _DELAYS = (0.005, 0.05, 0.2)
 _LOSSES = (0, 0.02, 0.1, 0.3)
 _PERCENTS = (3, 10, 10, 20)
+# All packets; those of a sync; only the longest.
+_BLOCKED_FROM_BYTES = (0, 400, 400, 1000)
 
 
 class Storm:
@@ -48,6 +50,7 @@ class Storm:
         for _ in range(self._random.randint(2, 7)):
             self._step()
             time.sleep(self._random.choice(_PAUSES))
+            self._crew.count()
 
     def wants_calm(self):
         return self._random.random() < 0.4
@@ -85,6 +88,8 @@ class Storm:
             'deafen': [pair for pair in pairs if pair[0] < pair[1] and pair not in now.deaf],
             # Only one node at a time, because all others send traffic.
             'lose': [] if now.losing else [(node,) for node in nodes],
+            'block': [(node,) for node in nodes if node not in now.blocked],
+            'unblock': [(node,) for node in sorted(now.blocked)],
             'set votes': awake,
             'expect': awake,
             'reload': awake,
@@ -110,6 +115,8 @@ class Storm:
                 return chance.choice(_DELAYS), chance.choice(_LOSSES)
             case 'lose':
                 return (chance.choice(_PERCENTS),)
+            case 'block':
+                return (chance.choice(_BLOCKED_FROM_BYTES),)
             case 'set votes':
                 return (chance.randint(0, 3),)
             case 'expect':
@@ -128,6 +135,7 @@ class Storm:
             'lengthen': faults.lengthen, 'shorten': faults.shorten,
             'deafen': faults.deafen, 'hear': faults.hear,
             'lose': faults.lose, 'lose none': faults.lose_none,
+            'block': faults.block, 'unblock': faults.unblock,
             'set votes': faults.set_votes, 'expect': faults.expect, 'reload': faults.reload,
             'fill shm': faults.fill_shm, 'free shm': faults.free_shm,
             'starve': crew.starve, 'feed': crew.feed,

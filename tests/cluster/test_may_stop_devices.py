@@ -7,7 +7,7 @@ import subprocess
 import case
 import lab
 import qdevice
-from maintenance import MaintenanceCase, address_of
+from maintenance import MaintenanceCase, address_of, url_of
 from waiting import wait_until
 
 
@@ -127,6 +127,30 @@ class QnetdOnAnotherAddressOfANodeTest(DeviceCase):
         self.wait_for_answer(1, 1, False, 'qnetd_stops')
         self.wait_for_answer(2, 2, True, 'device')
         self.assertIn('qnetd would stop', self.wait_for_script(2, ['node1'], 1))
+        self.assertIn('node 1: is a member, but', self.wait_for_script(2, ['node1', url_of(2)], 3))
+        self.lab.stop(1)
+        self.device.kill_arbiter()
+        self.assert_quorate([2], False)
+
+
+class QnetdWithASimilarNameTest(DeviceCase):
+    HOSTS = f'{qdevice.ARBITER} node1.site-b.example\n'
+    CONF = {'device': device(host='node1.site-b.example')}
+
+    def test_another_machine_is_no_node(self):
+        self.wait_for_answer(1, 1, True, 'device')
+        self.assertIsNone(self.exporters[1].page().find('corosync_config_finding', severity='warning'))
+        self.assert_yes_comes_true(1, [2], self.lab.stop)
+
+
+class QnetdWithAnotherNameOfANodeTest(DeviceCase):
+    HOSTS = f'{address_of(1)} arbiter.example\n'
+    CONF = {'device': device(host='arbiter.example')}
+    QNETD_NODE = 1
+
+    def test_its_address_shows_the_node(self):
+        for asked in self.lab.nodes:
+            self.wait_for_answer(asked, 1, False, 'qnetd_stops')
 
 
 class LmsTest(DeviceCase):

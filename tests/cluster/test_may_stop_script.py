@@ -4,6 +4,7 @@
 
 import case
 import certificates
+import exporter
 import namespaces
 from maintenance import PORT, MaintenanceCase, address_of, url_of
 
@@ -50,7 +51,54 @@ class ScriptTest(MaintenanceCase):
         self.wait_for_script(1, ['--local'], 1)
         self.lab.mend()
         self.assertIn('; note: the membership changed', self.wait_for_script(1, ['node2'], 0))
-        self.assertIn('a note is no yes', self.wait_for_script(1, ['--strict', 'node2'], 3))
+        self.assertIn('accepts no yes with a note', self.wait_for_script(1, ['--strict', 'node2'], 3))
+
+    def test_it_checks_the_file_on_the_disk(self):
+        self.start_exporters()
+        conf = self.lab.etc(1) / 'corosync.conf'
+        self.addCleanup(conf.write_text, self.lab.conf())
+        for mistaken, words in ((self.lab.conf().rstrip()[:-1], 'Missing closing brace'),
+                                (self.lab.conf(totem={'join': 10}), 'join timeout parameter (10 ms)')):
+            conf.write_text(mistaken)
+            self.assertIn(words, self.wait_for_script(1, ['--strict', '--local'], 3))
+            self.assertIn('note: the node may not come back', self.wait_for_script(1, ['--local'], 0))
+        self.wait_for_script(2, ['--strict', '--local'], 0)
+
+
+class ServiceFlagsTest(MaintenanceCase):
+    """Each exporter listens only on its node's address."""
+
+    def start_with(self, *flags, **how):
+        for node in self.lab.nodes:
+            started = exporter.Exporter(self.lab, node, *flags, port=9999, stderr=self.work / f'{node}.log',
+                                        host=address_of(node), **how)
+            self.addCleanup(started.stop)
+        return started
+
+    def test_it_reads_the_flags_of_the_next_start(self):
+        self.start_with()
+        defaults = self.work / 'default'
+        defaults.mkdir()
+        (defaults / 'prometheus-corosync-exporter').write_text(
+            '# ARGS="--web.listen-address=:1"\nARGS="--log.level=info \\\n'
+            f' --web.listen-address=127.0.0.1:1 --web.listen-address {address_of(1)}:9999"\n')
+        mounted = ('unshare', '--mount', 'sh', '-c', f'mount --bind {defaults} /etc/default && exec "$@"', '-')
+        self.assertEqual(self.wait_for_script(1, ['--strict', '--local'], 0, mounted),
+                         ''.join(f'http://{address_of(node)}:9999: {YES}\n' for node in self.lab.nodes))
+
+    def test_it_reads_the_flags_of_the_running_service_and_uses_https(self):
+        """The certificate has only the names of the nodes. The lab has no systemd, so a script names the process."""
+        authority = certificates.Authority(self.work / 'ca')
+        issued = authority.issue('nodes', names=['node1', 'node2', 'node3'])
+        (self.work / 'web.yml').write_text(
+            f'tls_server_config: {{cert_file: {issued.certificate}, key_file: {issued.key}}}\n')
+        (self.work / 'curlrc').write_text(f'cacert = {authority.certificate}\n')
+        third = self.start_with(f'--web.config.file={self.work}/web.yml')
+        (self.work / 'systemctl').write_text(f'#!/bin/sh\necho {third.pid}\n')
+        (self.work / 'systemctl').chmod(0o755)
+        named = ('unshare', '--uts', 'sh', '-c', f'hostname node3 && PATH={self.work}:$PATH exec "$@"', '-')
+        self.assertEqual(self.wait_for_script(3, ['--curl-config', self.work / 'curlrc', '--local'], 0, named),
+                         ''.join(f'https://node{node}:9999: {YES}\n' for node in (3, 1, 2)))
 
 
 class SecuredScriptTest(MaintenanceCase):

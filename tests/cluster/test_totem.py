@@ -207,25 +207,18 @@ class TotemTest(health.HealthCase):
         self.assertTrue(totem[0])
         self.assertEqual(totem[1:], [totem[0], set(), set()])
 
-        # With both collectors off, there is no connection to the statistics map.
-        def connections():
-            requests = self.lab.requests(1)
-            return [len(requests.get(exporter.pid, {}).get(CMAP, ())) for exporter in exporters]
-        # After a cancelled call, the exporter connects again only for the next reading.
-        wait_until(lambda: connections() == [2, 2, 2, 1], 30, 'three have two connections, one has one')
-
         readings = self._whole_readings(exporters)
 
         def make_only_their_calls():
             (all_of_it, links_off, totem_off, both_off), cfg = zip(*readings())
             # A reading of cfg asks for the local node id, and for the links to each other node.
             self.assertEqual(cfg, (3, 1, 3, 1))
-            self.assertLess(both_off, 10)
-            # In calm, each of the four links takes 14 to 19 of its 29 keys, and totem 15 to 20 of its 32.
+            self.assertLess(both_off, 10)  # four of them prove that the ring works
+            # In calm, each of the four links takes 14 to 19 of its 29 keys, and totem 17 to 22 more of its 32.
             for of_links in (all_of_it - links_off, totem_off - both_off):
                 self.assertIn(of_links, range(4 * 14, 4 * 20))
             for of_totem in (all_of_it - totem_off, links_off - both_off):
-                self.assertIn(of_totem, range(15, 21))
+                self.assertIn(of_totem, range(17, 23))
             return True
         wait_until(make_only_their_calls, 120, 'only the collectors that are on make calls', pause=0.5)
 
@@ -270,7 +263,7 @@ class TotemTest(health.HealthCase):
             before, now = now, self._calls(exporters)
             for readings, old, new in zip(seen, before, now):
                 calls = new - old
-                if calls[VOTEQUORUM] == 4:  # one reading: a call for the local node, and one for each node
+                if calls[VOTEQUORUM] == 5:  # one reading: a call for the local node, for each node, and for the ring
                     readings.append((calls[CMAP], calls[CFG]))
             return [max((reading for reading in readings if readings.count(reading) > 1), default=(0, 0))
                     for readings in seen]

@@ -4,7 +4,8 @@
 
 An exporter on each node is scraped continuously, and judge.py checks each page. corosync-quorumtool runs
 at the same time; while it gets an answer, corosync_up must not be 0. Before a corosync ends, the exporters
-of the other nodes predict whether this will lose quorum. After each storm, the pages must also agree with
+of the other nodes predict whether this will lose quorum. unannounced.py checks whether the membership is settled,
+and the counters after each fault. After each storm, the pages must also agree with
 corosync's tools. The test first prints the command that repeats the same storm.
 """
 
@@ -20,6 +21,8 @@ import sys
 import time
 
 import case
+import lab
+import unannounced
 from exposition import Page
 from mischief import Faults
 from judge import LATE_SECONDS, Judge, Said, Settings
@@ -69,13 +72,14 @@ class Watch:
         self.exporter = exporter
         self.scraper = Scraper(exporter, SCRAPE_INTERVAL)
         self.judge = Judge(exporter.pid, log, fate, SETTINGS, stalls)
+        self.unannounced = unannounced.Judge(fate, SETTINGS, stalls)
 
 
 class TruthCase(case.ClusterCase):
     # If a client sends a request during a sync, corosync spins until the sync ends. Five of them at realtime
     # priority would leave no CPU time on two cores.
     # With a priority of 0, corosync would keep the caller's.
-    CONF = {'debug': ('QB',), 'system': {'sched_rr': 'no', 'priority': 1}}
+    CONF = {'debug': ('QB', 'TOTEM'), 'system': {'sched_rr': 'no', 'priority': 1}}
 
     # The judge itself takes the stalls of the machine into account. Other faults would come in a second storm.
     EXCUSED_SECONDS = math.inf
@@ -87,6 +91,8 @@ class TruthCase(case.ClusterCase):
         self.lookers = {node: Looker(self.lab, node, LOOK_INTERVAL) for node in self.lab.nodes}
         self.addCleanup(lambda: [looker.stop() for looker in self.lookers.values()])
         self.logs = {node: Log(self.lab.log_file(node)) for node in self.lab.nodes}
+        self.counts = {node: [] for node in self.lab.nodes}
+        self.judges = []  # those of unannounced.py
         self.scrapes = 0
         self.seconds = []  # the durations of timed scrapes
         self.storm = Storm(OPTIONS.seed, self.faults, self)
@@ -100,6 +106,11 @@ class TruthCase(case.ClusterCase):
         exporter = self.start_exporter(node, *FLAGS)
         self.watches[node] = Watch(
             exporter, self.logs[node], self.faults.fates[node], self.stalls)
+        self.judges.append(self.watches[node].unannounced)
+
+    def count(self):
+        for node in set(self.lab.nodes) - self.faults.off - self.faults.frozen:
+            self.counts[node].append(unannounced.Count.of(self.lab, node))
 
     # --- faults of exporters ---
 
@@ -170,6 +181,8 @@ class TruthCase(case.ClusterCase):
             self.wait_until_read(watch.exporter)
             # On a busy machine, corosync may form new rings for a while.
             self.assert_agrees(watch.exporter, CONNECT_SECONDS)
+            self.wait_for(watch.exporter, unannounced.GAUGE, 0, CONNECT_SECONDS)
+        self.count()
         self.faults.votes_are_read()
 
     def _stop_one(self):
@@ -198,6 +211,7 @@ class TruthCase(case.ClusterCase):
             until = min(until, self.faults.fates[node].freezes[-1][0].begin - WRITTEN_SECONDS)
         self.logs[node].read()
         looks = self.lookers[node].looks[:]
+        changes = unannounced.changes_in(self.lab.log(node, containing=(b'GATHER state', b'Completed service')))
         for scrape in watch.scraper.take(until):
             self.scrapes += 1
             still = stalled(self.stalls.spans, scrape.begin - 1, scrape.end + 1)
@@ -209,8 +223,10 @@ class TruthCase(case.ClusterCase):
                 self.assertTrue(scrape.excused,
                                 f'node {node} at {_clock(scrape.begin)}: {scrape.error}')
                 continue
-            said = Said.by(Page(scrape.text), scrape.begin, scrape.end, scrape.waited)
-            if wrong := watch.judge.hold(said, looks):
+            page = Page(scrape.text)
+            said = Said.by(page, scrape.begin, scrape.end, scrape.waited)
+            if wrong := (watch.judge.hold(said, looks)
+                         or watch.unannounced.hold(page, scrape, changes, self.counts[node])):
                 raise Untrue(watch.exporter, said, wrong)
 
     def _assert_scrapes_are_fast(self):
@@ -250,12 +266,16 @@ class TruthCase(case.ClusterCase):
               f'{1000 * GOOD_SCRAPE_SECONDS:.0f} ms. The machine stalled {len(stalls)} times, '
               f'for {sum(stalls):.1f} s in all, {max(stalls, default=0):.1f} s at most',
               file=sys.stderr)
+        compared = sum(judge.compared_counters for judge in self.judges)
+        print(f'{sum(judge.unsettled_pages for judge in self.judges)} pages in a long change of the membership; '
+              f'{compared} counters compared', file=sys.stderr)
+        self.assertGreater(compared, 0)
 
     # --- the report of a failure ---
 
     def _command(self):
         return (f'tests/cluster/test_truth.py --seed {OPTIONS.seed} --nodes {self.NODES} '
-                f'--duration {OPTIONS.duration:g}')
+                f'--duration {OPTIONS.duration:g}' + (' --udpu' if 'totem' in self.CONF else ''))
 
     def _story(self, error):
         lines = [f'{self._command()}:', str(error), 'The steps were:']
@@ -299,6 +319,10 @@ class ThreeNodesTest(TruthCase):
         self.weather()
 
 
+class UdpuTest(ThreeNodesTest):
+    CONF = TruthCase.CONF | {'totem': lab.UDPU}
+
+
 class FiveNodesTest(TruthCase):
     NODES = 5
 
@@ -311,13 +335,14 @@ def options():
     parser.add_argument('--seed', type=int, default=random.randrange(1_000_000),
                         help='$COROSYNC_EXPORTER_STORM may contain this and the other options')
     parser.add_argument('--duration', type=float, default=60, metavar='SECONDS')
-    parser.add_argument('--nodes', type=int, choices=(3, 5), help='both, one after the other')
+    parser.add_argument('--nodes', type=int, choices=(3, 5), help='by default three with udpu, and then five')
+    parser.add_argument('--udpu', action='store_true', help='with three nodes, in place of knet')
     parser.add_argument('--beside-builds', action='store_true',
                         help='do not raise the priority of the session, because compilers run in it')
     chosen, rest = parser.parse_known_args(
         os.environ.get('COROSYNC_EXPORTER_STORM', '').split() + sys.argv[1:])
-    if chosen.nodes:
-        rest.append({3: 'ThreeNodesTest', 5: 'FiveNodesTest'}[chosen.nodes])
+    three = 'UdpuTest' if chosen.udpu else 'ThreeNodesTest'
+    rest += {None: ['UdpuTest', 'FiveNodesTest'], 3: [three], 5: ['FiveNodesTest']}[chosen.nodes]
     sys.argv[1:] = rest
     return chosen
 

@@ -124,6 +124,7 @@ add_unit_tests(watch_tests MEASURES_TIME
     generation_test.cpp
     fewer_calls_test.cpp
     handle_test.cpp
+    host_lookup_test.cpp
     membership_tracker_test.cpp
     no_memory.cpp
     readings_test.cpp

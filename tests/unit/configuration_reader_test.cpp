@@ -213,7 +213,7 @@ TEST_F(ConfigurationReaderTest, AQuorumDeviceExistsAsLongAsItHasAModel) {
   EXPECT_EQ(reader_.cluster({}).device, std::nullopt);
 }
 
-TEST_F(ConfigurationReaderTest, ReadsTheTimeoutsOfAQuorumDeviceAndWhetherItsHostIsThisMachine) {
+TEST_F(ConfigurationReaderTest, ReadsTheTimeoutsOfAQuorumDevice) {
   fake_corosync::change([](Cluster& cluster) {
     cluster.cmap["quorum.device.model"] = "net";
     cluster.cmap["quorum.device.net.host"] = "localhost";
@@ -223,7 +223,6 @@ TEST_F(ConfigurationReaderTest, ReadsTheTimeoutsOfAQuorumDeviceAndWhetherItsHost
   });
   DeviceConfiguration expected{.model = "net",
                                .host = "localhost",
-                               .is_this_machine = true,
                                .timeout = 3s,
                                .sync_timeout = 8s,
                                .heuristics_timeout = 4s};

@@ -161,10 +161,32 @@ TEST_F(Corosync2Test, AReloadThatChangesNoKeyHasFailed) {
   set({{reloads, std::uint64_t{1}}});
   read_again();
   EXPECT_EQ(present().totem->settings.last_reload_succeeded, false);
+  EXPECT_EQ(present().running->last_reload_succeeded, false);
   set({{reloads, std::uint64_t{2}}, {"totem.token", std::uint32_t{2000}}});
   read_again();
   EXPECT_EQ(present().totem->settings.reloads, 2U);
   EXPECT_EQ(present().totem->settings.last_reload_succeeded, std::nullopt);
+  EXPECT_FALSE(present().running->may_reload_have_failed);
+}
+
+TEST_F(Corosync2Test, OfReloadsBeforeTheConnectionOnlySomeAreKnown) {
+  const auto after = [](std::uint64_t reloads) {
+    set({{"runtime.services.cfg.3.rx", reloads}});
+    Calls calls{Timing{}};
+    const auto running = ConfigurationReader{calls}.cluster({}).running;
+    return std::pair{running->last_reload_succeeded, running->may_reload_have_failed};
+  };
+  EXPECT_EQ(after(2), std::pair(std::optional{false}, false)) << "none has set a key";
+  set(reloaded);
+  EXPECT_EQ(after(1), std::pair(std::optional<bool>{}, false));
+  EXPECT_EQ(after(2), std::pair(std::optional<bool>{}, true));
+}
+
+TEST_F(Corosync2Test, TheVersionsOfTheNodesHaveOtherKeys) {
+  set({{"totem.config_version", std::uint64_t{4}},
+       {srp + "members.3.config_version", std::uint64_t{5}}});
+  Calls calls{Timing{}};
+  EXPECT_EQ(ConfigurationReader{calls}.cluster(ids({3})).nodes.at(id(3)).version, 5U);
 }
 
 TEST_F(Corosync2Test, EncryptionStaysInForceIfAReloadRemovesItsKey) {

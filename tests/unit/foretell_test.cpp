@@ -227,7 +227,7 @@ TEST(ForetellTest, ThereIsNoYesWhileCorosyncIsBusy) {
 TEST(ConcernsTest, ANodeThatRemainsAloneNeedsNoLinks) {
   Story story = read(three_quorate());
   story.node_list({.ring = ring(1, 12), .members = ids({1, 2}), .left = ids({3})});
-  story.verdict(true, ring(1, 12)).wait(2min);
+  story.verdict(true, ring(1, 12)).wait(2min).read(configuration(three_nodes()));
   story.read(ReachabilityRead{{{id(2), with_links(false, true)}}});
   EXPECT_EQ(concerns_about(View{story.state(), story.now().steady}, {"1"}, story.now().steady),
             Concerns{});

@@ -208,6 +208,47 @@ TEST(MayStopTest, ANoteSaysThatTheNodeMayNotComeBack) {
   EXPECT_THAT(outdated.notes("node3"), IsEmpty()) << "without a version, corosync compares none";
 }
 
+TEST(MayStopTest, ANoteSaysWhatIsNotKnownOfTheLinks) {
+  Seen seen{3, 3};
+  seen.running.links = 1;
+  EXPECT_THAT(seen.notes("node2"), IsEmpty());
+  seen.running.links = 2;
+  EXPECT_THAT(seen.notes("node2"), ElementsAre("it is not known whether all links are up"));
+  seen.reading.redundant_rings = {{.number = 0}, {.number = 1}};
+  EXPECT_THAT(seen.notes("node2"), IsEmpty());
+  seen.reading.redundant_rings.back().faulty = true;
+  EXPECT_THAT(seen.notes("node2"), ElementsAre("one of the redundant rings is faulty"));
+}
+
+TEST(MayStopTest, OnlyTheStoppingNodeNotesThatItsLastReloadIsNotKnown) {
+  Seen seen{3, 3};
+  seen.running.may_reload_have_failed = true;
+  EXPECT_THAT(seen.notes("node1"), ElementsAre(HasSubstr("not known whether the last reload")));
+  EXPECT_THAT(seen.notes("node2"), IsEmpty());
+}
+
+TEST(MayStopTest, ANodeThatIsListedTwiceMayNotComeBackAndIsNotCalledMissing) {
+  Seen seen{5, 4};
+  seen.reading.nodes[id(5)].name = "node4";
+  seen.running.nodes.resize(5);
+  seen.running.listed_twice = {.kind = ListedTwice::Kind::name, .value = "node4"};
+  EXPECT_THAT(seen.notes("node4"), ElementsAre(HasSubstr("may not come back: the node list has")));
+  EXPECT_THAT(seen.page(), HasSubstr("the entry with id 5 (also named node4) is missing"));
+}
+
+TEST(MayStopTest, ANoteSaysThatTheConfigurationIsNotKnown) {
+  const Story story = Seen{3, 3}.story().then(ReadingFailed{.source = Source::cmap});
+  const SteadyTime now = story.now().steady;
+  EXPECT_THAT(in_words(concerns_about(View{story.state(), now}, {}, now)),
+              ElementsAre(HasSubstr("could not be read")));
+}
+
+TEST(MayStopTest, AYesThatReliesOnQnetdWaitsForItsAddress) {
+  Seen seen = Seen{2, 2}.with_device("ffsplit");
+  seen.reading.device->is_lookup_pending = true;
+  EXPECT_EQ(seen.answer("node2"), "unknown not_read");
+}
+
 TEST(MayStopTest, TheAnswerSaysWhereTheOtherExportersAre) {
   const std::string json = Seen{3, 2}.viewed([](const View& view, SteadyTime now) {
     return may_stop_json(answer_about(view, {"node2"}, now), view);

@@ -56,5 +56,16 @@ TEST(QnetdHostTest, ANodeIsFoundByItsNameAndByEachAddress) {
   EXPECT_EQ(node_with_qnetd({.model = "disk", .host = "node2"}), std::nullopt);
 }
 
+TEST(QnetdHostTest, ANameThatResolvesIsJudgedByItsAddresses) {
+  const auto node_at = [](const std::string& host, const std::string& address) {
+    return node_with_qnetd({.model = "net", .host = host, .addresses = {"192.0.2.9", address}});
+  };
+  EXPECT_EQ(node_at("node2.site-b.example", "192.0.2.1"), std::nullopt);
+  EXPECT_EQ(node_at("backup3", "192.0.2.1"), std::nullopt);
+  EXPECT_EQ(node_at("arbiter", "10.0.0.3"), id(3));
+  EXPECT_EQ(node_at("node2.example.org", "10.0.0.2"), id(2));
+  EXPECT_EQ(node_at("NODE2", "192.0.2.1"), id(2)) << "corosync's own name for it";
+}
+
 }  // namespace
 }  // namespace corosync_exporter::model

@@ -14,6 +14,7 @@ sys.path.insert(0, str(HERE.parent / 'cluster'))
 
 import browser  # noqa: E402
 import case  # noqa: E402
+import lab  # noqa: E402
 from certificates import bcrypt  # noqa: E402
 from waiting import every, wait_until  # noqa: E402
 
@@ -59,6 +60,22 @@ class PageCase(case.ClusterCase):
 
     def assert_no_fault(self):
         self.assertEqual(self.browser.faults(), [])
+
+
+class UnsettledPageTest(PageCase):
+    CONF = {'totem': lab.UDPU}
+
+    def test_it_is_not_green_while_corosync_cannot_form_a_ring(self):
+        exporter = self.start_connected_exporter(1, '--corosync.poll-interval=1s')
+        self.open(exporter)
+        self.lab.block(1)
+        self.wait_for_page(lambda: self.verdict() == 'QUORUM IN DOUBT', 'is in doubt', case.RETURN_SECONDS)
+        self.assertEqual(self.browser.title(), '! Quorum in doubt · node1 · lab · Corosync')
+        self.assertEqual(self.browser.count(':is(.verdict, .state) .good'), 0)
+        self.shot('in-doubt')
+        self.lab.unblock(1)
+        self.wait_for_page(lambda: self.verdict() == 'QUORATE', 'is quorate again', case.RETURN_SECONDS)
+        self.assert_no_fault()
 
 
 class StatusPageTest(PageCase):
@@ -299,4 +316,4 @@ if __name__ == '__main__':
     if reason := browser.reason_to_skip():
         print(f'skipped: {reason}')
         sys.exit(case.SKIPPED)
-    case.main()
+    case.main('iptables')

@@ -1,0 +1,140 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Changes of the membership that corosync never announces: nothing calls its last word current."""
+
+import json
+import subprocess
+
+import case
+import exporter as exporters
+import health
+import lab
+import resets
+from maintenance import DECIDE_SECONDS, MaintenanceCase
+from unannounced import GAUGE
+from waiting import every, wait_until
+
+
+class SettlementCase(MaintenanceCase):
+    def wait_until_settled(self, *nodes):
+        for node in nodes:
+            self.wait_for(self.exporters[node], GAUGE, 0, DECIDE_SECONDS)
+
+    def wait_until_in_doubt(self, node):
+        exporter = self.exporters[node]
+        wait_until(lambda: exporter.page().find(GAUGE), DECIDE_SECONDS, f'node {node} is unsettled')
+        wait_until(lambda: 'membership_unsettled' in self.warnings(node), DECIDE_SECONDS, f'node {node} warns')
+        page = exporter.get('/').body
+        self.assertNotIn("class='quorate'", page)
+        self.assertNotIn('are members', page)
+        self.assertGreater(exporter.status()['cluster']['unsettled_seconds'], 3)
+        self.assertEqual(exporter.get('/api/v1/may-stop').status, 503)
+
+    def events(self, node):
+        """Oldest first."""
+        return [event['kind'] for entry in reversed(self.exporters[node].status()['changes'])
+                for event in entry['events']]
+
+    def may_stop(self, node, *flags):
+        return subprocess.run(self.lab.command(node, exporters.program(), '--may-stop', *flags),
+                              capture_output=True, text=True, timeout=60)
+
+
+class FirewallTest(SettlementCase):
+    """With udpu, the node does not even hear itself, so it never forms a ring."""
+
+    CONF = {'totem': lab.UDPU}
+
+    def test_the_counters_move_and_the_record_says_what_it_does_not_know(self):
+        machine = resets.Machine(self.lab, 3)
+        self.addCleanup(machine.close)
+        self.exporters = {node: self.start_connected_exporter(node, health.OFTEN, *flags)
+                          for node, flags in ((1, ()), (3, (machine.flag,)))}
+        blocked = self.exporters[3]
+        self.lab.block(3)
+        self.wait_until_in_doubt(3)
+        self.assertIn('>Quorum in doubt</h1>', blocked.get('/').body)
+        self.assertEqual((blocked.page().value('corosync_quorate'), blocked.status()['verdict']), (1, 'quorate'))
+        wait_until(lambda: 'network_fault' in self.events(3), DECIDE_SECONDS, 'corosync suspects the network')
+        self.wait_until_settled(1)
+
+        counted = health.counters(self.lab, 3)
+        self.assertGreater(counted['corosync_totem_consensus_timeouts_total', ()], 1)
+
+        def has_caught_up():
+            values = blocked.page().values
+            return all(values[key] >= count for key, count in counted.items())
+        wait_until(has_caught_up, case.NOTICE_SECONDS, "the page has corosync's counters")
+        self.wait_for(blocked, 'corosync_exporter_storage_unsynced_seconds', 0)
+        machine.reset(blocked)
+
+        after = self.start_exporter(3, machine.flag)
+        self.wait_for(after, 'corosync_host_resets_total', 1, quorum='unknown')
+        self.assertIn('Its quorum was in doubt', after.get('/').body)
+        report = after.get('/api/v1/report').body
+        for words in ('token lost', 'consensus timed out', 'quorum in doubt', 'suspects a firewall'):
+            self.assertIn(words, report)
+        last_sample = [line for line in report.splitlines() if ' sample: ' in line][-1]
+        self.assertRegex(last_sample, r'sample: quorum unknown, membership unsettled for \d+ s$')
+
+
+class StuckSyncTest(SettlementCase):
+    """Node 1 is spare, so the old membership would let it stop."""
+
+    CONF = {'votes': {2: 3}}
+
+    def test_nobody_says_yes_until_the_sync_has_ended(self):
+        self.lab.stop(3)
+        self.assert_quorate([1, 2], True)
+        self.start_exporters('--no-collector.totem')
+        self.wait_for_script(1, ['--strict', '--local'], 0)
+        self.assertEqual(self.may_stop(1).returncode, 0)
+
+        self.lab.block(2, least_bytes=lab.SYNC_BYTES)
+        self.lab.start(3)
+        for node in (1, 2):
+            self.wait_until_in_doubt(node)
+        self.assertEqual(self.exporters[1].page().value('corosync_members'), 2)
+        done = self.run_script(1, ['--strict', '--local'])
+        self.assertEqual(done.returncode, 3, done.stdout)
+        self.assertIn('a new membership is forming', done.stdout)
+        self.assertIn('a new membership is forming', self.may_stop(1).stdout, 'it has just connected')
+
+        self.lab.unblock(2)
+        self.wait_until_settled(1, 2, 3)
+        self.assertEqual([kind for kind in self.events(1) if 'settled' in kind],
+                         ['membership_unsettled', 'membership_settled'])
+        self.assertNotIn('membership_unsettled', self.warnings(1))
+
+
+class EndlessSyncsTest(SettlementCase):
+    def test_a_node_that_gets_tokens_all_the_time_is_not_settled(self):
+        self.start_exporters()
+        self.wait_until_settled(3)
+        self.lab.run(1, 'iptables', '-A', 'INPUT', '-p', 'udp', '-s', '10.77.0.2', '-j', 'DROP')
+        self.wait_until_in_doubt(3)
+
+
+class CalmTest(SettlementCase):
+    # A machine that stands still for a moment must not cost a token.
+    CONF = {'totem': {'token': 3000}}
+
+    def test_a_node_that_is_alone_is_settled_and_an_ordinary_change_is_no_event(self):
+        self.start_exporters()
+        self.wait_until_settled(1, 2, 3)
+        self.lab.cut(3)
+        for node, members in ((1, 2), (3, 1)):
+            self.wait_for(self.exporters[node], 'corosync_members', members)
+        self.wait_until_settled(1, 3)
+        for _ in every(0.25, 4):
+            self.assertEqual([self.exporters[node].page().find(GAUGE) for node in (1, 3)], [0, 0])
+        self.assertEqual(json.loads(self.exporters[1].get('/api/v1/may-stop').body)['cause'], 'votes')
+        self.assertNotIn('membership_unsettled', self.events(1) + self.events(3))
+
+    def test_a_new_exporter_does_not_wait_a_poll_interval_for_its_proof(self):
+        exporter = self.start_exporter(1, '--corosync.poll-interval=60s', '--corosync.stale-after=180s')
+        self.wait_for(exporter, GAUGE, 0)
+
+
+if __name__ == '__main__':
+    case.main('curl', 'iptables', *resets.TOOLS)
