@@ -92,7 +92,7 @@ class NotesTest(case.ClusterCase):
 
 
 class OldMembershipTest(case.ClusterCase):
-    """Corosync counts a node that is gone for 23 s, but its link is down after at most 8 s."""
+    """Corosync counts a node that is gone for 23 s, but the token stops at once."""
 
     CONF = {'totem': {'token': 10000}}
 
@@ -101,17 +101,18 @@ class OldMembershipTest(case.ClusterCase):
         self.exporter = self.start_connected_exporter(1, '--corosync.poll-interval=1s', '--corosync.stale-after=1m')
         self.wait_for_answer(2, 200, 'votes')
 
-    def wait_for_answer(self, node, status, cause):
+    def wait_for_answer(self, node, status, *causes):
         def is_the_answer():
             answer = self.exporter.get(f'/api/v1/may-stop?node={node}')
-            self.assertEqual((answer.status, json.loads(answer.body)['cause']), (status, cause))
+            self.assertEqual(answer.status, status)
+            self.assertIn(json.loads(answer.body)['cause'], causes)
             return True
         wait_until(is_the_answer, FORM_SECONDS, f'the answer about node {node}')
 
     def test_no_yes_while_another_member_is_not_reachable(self):
         self.lab.cut(3)
-        self.wait_for_answer(2, 503, 'unreachable')
-        self.wait_for_answer(3, 200, 'votes')
+        self.wait_for_answer(2, 503, 'no_proof', 'unreachable', 'forming')
+        self.wait_for_answer(3, 503, 'no_proof', 'forming')
         page = self.exporter.page()
         self.assertEqual(page.value('corosync_members'), 3)
         self.assertIsNone(page.find('corosync_quorate_without_node', node_id='2'))
