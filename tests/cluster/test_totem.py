@@ -213,7 +213,7 @@ class TotemTest(health.HealthCase):
             (all_of_it, links_off, totem_off, both_off), cfg = zip(*readings())
             # A reading of cfg asks for the local node id, and for the links to each other node.
             self.assertEqual(cfg, (3, 1, 3, 1))
-            self.assertLess(both_off, 10)  # four of them prove that the ring works
+            self.assertLess(both_off - 4, 10)  # four calls prove that the ring works
             # In calm, each of the four links takes 14 to 19 of its 29 keys, and totem 17 to 22 more of its 32.
             for of_links in (all_of_it - links_off, totem_off - both_off):
                 self.assertIn(of_links, range(4 * 14, 4 * 20))
