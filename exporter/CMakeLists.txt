@@ -34,6 +34,8 @@ add_library(model STATIC
   model/foretell.cpp
   model/node_list.cpp
   model/qnetd_host.cpp
+  model/quorum_due.cpp
+  model/risk.cpp
   model/running_configuration.cpp
   model/history.cpp
   model/record_entry.cpp
@@ -113,6 +115,7 @@ add_library(checks STATIC
 target_link_libraries(checks PUBLIC model PRIVATE fmt::fmt-header-only)
 
 add_library(exposition STATIC
+  exposition/alert_facts.cpp
   exposition/families.cpp
   exposition/process.cpp
   exposition/renderer.cpp)

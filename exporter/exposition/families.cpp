@@ -8,9 +8,11 @@
 #include <variant>
 
 #include "checks/review.h"
+#include "exposition/alert_facts.h"
 #include "exposition/family.h"
 #include "model/connect_block.h"
 #include "model/foretell.h"
+#include "model/risk.h"
 
 namespace corosync_exporter::exposition {
 
@@ -186,6 +188,9 @@ void add_votes(const FamilySink& sink, const View& view) {
 }
 
 void add_outlook(const FamilySink& sink, const View& view) {
+  if (const auto risk = risk_of(view)) {
+    add(sink, "corosync_quorum_at_risk", risk->kind != Risk::Kind::none ? 1 : 0);
+  }
   const auto found = partition_of(view);
   const auto* const partition = std::get_if<Partition>(&found);
   if (partition == nullptr) {
@@ -331,6 +336,10 @@ void add_link_statistics(const FamilySink& sink, const View& view) {
   add_per_link(
       sink, view, "corosync_link_downs_total",
       [](LinkId /*id*/, const LinkStatistics& link) { return std::optional{number(link.downs)}; });
+  add_per_link(sink, view, "corosync_link_failures_total",
+               [](LinkId /*id*/, const LinkStatistics& link) {
+                 return std::optional{number(failures_of(link))};
+               });
   add_per_link(
       sink, view, "corosync_link_ups_total",
       [](LinkId /*id*/, const LinkStatistics& link) { return std::optional{number(link.ups)}; });
@@ -421,6 +430,9 @@ void present_families(const View& view, const FamilySink& sink) {
   add(sink, "corosync_up", view.is_up() ? 1 : 0);
   add_cluster(sink, view.state());
   add_known(sink, "corosync_quorate", view.quorate());
+  if (view.has_provider()) {
+    add(sink, "corosync_quorum_lost_since_start", view.state().present->has_lost_quorum ? 1 : 0);
+  }
   add_membership(sink, view);
   add_votes(sink, view);
   add_outlook(sink, view);
@@ -462,9 +474,7 @@ void momentary_families(const ClusterState& state, SteadyTime now, Duration lost
     const auto loss = *quorate ? std::nullopt : loss_so_far(state, now);
     add(sink, "corosync_quorum_loss_seconds", loss ? in_seconds(*loss) : 0);
   }
-  if (const auto unsettled = view.is_settled() ? Duration::zero() : view.unsettled_for(now)) {
-    add(sink, "corosync_membership_unsettled_seconds", in_seconds(*unsettled));
-  }
+  alert_fact_families(view, now, self, sink);
 
   Family ages{"corosync_exporter_source_age_seconds"};
   for (const auto& [source, status] : state.sources) {

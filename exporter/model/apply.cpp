@@ -6,6 +6,8 @@
 #include <utility>
 #include <variant>
 
+#include "model/connect_block.h"
+#include "model/quorum_due.h"
 #include "model/view.h"
 
 namespace corosync_exporter::model {
@@ -28,6 +30,8 @@ class Transition {
   void operator()(const Connected& event) {
     ++state_.connects;
     state_.disconnected_by.reset();
+    state_.down_since.reset();
+    state_.quorum_due_at.reset();
     if (!event.has_provider) {
       state_.sources.erase(Source::votequorum);  // there is no votequorum to ask
     }
@@ -39,9 +43,12 @@ class Transition {
   void operator()(const ConnectFailed& event) {
     ++state_.connect_errors[{event.failure.call, event.failure.error}];
     fail(event.failure);
+    follow_outage(event.failure);
   }
 
   void operator()(const Disconnected& event) {
+    state_.quorum_due_at = due_after_disconnect(state_, now_);
+    follow_outage(event.failure);
     pause_loss();  // time without a connection is not counted
     if (is_synced(state_)) {
       tell({.kind = ChangeKind::disconnected, .failure = event.failure});
@@ -92,6 +99,7 @@ class Transition {
       return;
     }
     const bool was_synced = is_synced(state_);
+    follow_quorum(event.quorate);
     state_.present->verdict = Verdict{.quorate = event.quorate, .ring = event.ring};
     state_.present->settlement.see_verdict(event.ring, now_);
     tell_sync(was_synced);
@@ -267,6 +275,7 @@ class Transition {
     if (event.connects) {
       // Corosync accepted the connection before that call, so the last failure is over.
       state_.disconnected_by.reset();
+      state_.down_since.reset();
     }
   }
 
@@ -286,6 +295,19 @@ class Transition {
     }
     state_.disconnected_by = failure;
     state_.told_failure = failure;
+  }
+
+  void follow_outage(const Failure& failure) {
+    state_.down_since =
+        why_blocked(failure) ? std::nullopt : std::optional{state_.down_since.value_or(now_)};
+  }
+
+  void follow_quorum(bool quorate) {
+    Present& present = *state_.present;
+    state_.quorum_due_at = due_after_verdict(state_, quorate, now_);
+    present.has_lost_quorum = present.has_lost_quorum || (present.quorate_since && !quorate);
+    present.quorate_since =
+        quorate ? std::optional{present.quorate_since.value_or(now_)} : std::nullopt;
   }
 
   // Puts `connected` before the other changes that the connection reports.

@@ -18,6 +18,17 @@ Duration loss_under_way(const ClusterState& state, SteadyTime now) {
 
 }  // namespace
 
+std::optional<Identity> identity_of(const ClusterState& state) {
+  const auto self = state.local_node ? state.nodes.find(*state.local_node) : state.nodes.end();
+  if (!state.info || self == state.nodes.end() || !self->second.name) {
+    return std::nullopt;
+  }
+  return Identity{.cluster = state.info->cluster_name,
+                  .node_id = self->first,
+                  .node = *self->second.name,
+                  .nodes = state.nodes.map().size()};
+}
+
 bool is_synced(const ClusterState& state) {
   const auto& present = state.present;
   return present && present->membership && (present->verdict || !present->has_provider);

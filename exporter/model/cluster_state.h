@@ -43,7 +43,9 @@ struct Present {
   SteadyTime last_word{};     // the last callback, answer or new connection
   bool silence_told = false;  // fall_silent has reported the current silence
   std::optional<Membership> membership{};
-  std::optional<Verdict> verdict{};  // always empty without a quorum provider
+  std::optional<Verdict> verdict{};           // always empty without a quorum provider
+  std::optional<SteadyTime> quorate_since{};  // as far as this connection has seen
+  bool has_lost_quorum = false;               // during this connection
   Settlement settlement{};
   std::optional<SteadyTime> overdue_told{};  // the beginning of a change that was told as overdue
   bool stuck_told = false;                   // of the current sync
@@ -128,6 +130,9 @@ struct ClusterState {
   std::map<std::string, std::uint64_t> cancelled_calls{};  // by call
   // Why `present` is empty. Also empty before the first attempt to connect.
   std::optional<Failure> disconnected_by{};
+  // Since when corosync does not run, as far as observed. Empty if it may be running.
+  std::optional<SteadyTime> down_since{};
+  std::optional<SteadyTime> quorum_due_at{};  // see quorum_due.h
   // The newest failure since corosync last reported its state. If it repeats, that is not a new
   // change.
   std::optional<Failure> told_failure{};
@@ -145,6 +150,16 @@ struct ClusterState {
 
   bool operator==(const ClusterState&) const = default;
 };
+
+// Who this node is. It stays known while corosync is down.
+struct Identity {
+  std::string cluster{};
+  NodeId node_id{};
+  std::string node{};
+  std::uint64_t nodes = 0;  // configured or members; 0 if unknown
+  bool operator==(const Identity&) const = default;
+};
+[[nodiscard]] std::optional<Identity> identity_of(const ClusterState& state);
 
 // Whether corosync has reported membership and verdict since the connection was made. Without a
 // quorum provider, there is no verdict, and the membership is enough.

@@ -32,6 +32,10 @@ bool has_low_mtu(const LinkStatus& link) {
   return found_mtu(link) && is_fall(link.most_mtu_bytes, link.mtu_bytes);
 }
 
+std::uint64_t failures_of(const LinkStatistics& link) {
+  return link.downs > 0 ? link.downs - 1 : 0;
+}
+
 std::optional<RingActivity> activity_of(const Totem& totem) {
   const auto tokens = totem.received.find(TotemMessage::token);
   const auto joins = totem.transmitted.find(TotemMessage::join);

@@ -183,6 +183,8 @@ struct LinkStatistics {  // cmap's stats.knet.nodeN.linkL
   std::map<Traffic, TrafficCounters> traffic{};
   bool operator==(const LinkStatistics&) const = default;
 };
+// How often the link went down after it was up: knet counts its initial state as a down.
+[[nodiscard]] std::uint64_t failures_of(const LinkStatistics& link);
 using LinkId = std::pair<NodeId, LinkNumber>;
 
 // Corosync 2 has no links to single nodes, but up to two rings through all of them (rrp_mode).

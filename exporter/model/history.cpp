@@ -58,6 +58,13 @@ std::optional<Told> Replay::take(const RecordEntry& entry) {
     follow_trouble(*happened);
   } else if (const auto* const resets = std::get_if<Resets>(&entry.what)) {
     count(*resets);
+  } else if (const auto* const setup = std::get_if<Setup>(&entry.what)) {
+    if (setup->node_id && !setup->node.empty()) {
+      identity_ = {.cluster = setup->cluster,
+                   .node_id = *setup->node_id,
+                   .node = setup->node,
+                   .nodes = setup->nodes.value_or(0)};
+    }
   } else if (const auto* const found = std::get_if<ResetFound>(&entry.what)) {
     count(found->resets);
     before_reset_.clear();
@@ -100,6 +107,7 @@ std::optional<ResetFound> Replay::reset_before(const std::string& boot, SystemTi
 
 History Replay::history() const {
   return {.resets = resets_,
+          .identity = identity_,
           .before_reset = before_reset_,
           .earlier = joined(earlier_runs_, run_.entries())};
 }

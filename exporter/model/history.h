@@ -21,6 +21,7 @@ namespace corosync_exporter::model {
 
 struct History {
   Resets resets{};
+  std::optional<Identity> identity{};  // the newest that corosync has reported
   // The last signs of trouble before the newest reset, oldest first.
   std::vector<Told> before_reset{};
   // The newest entries of earlier runs, with their starts and ends; oldest first.
@@ -69,6 +70,7 @@ class Replay {
 
   std::optional<Last> last_;
   Resets resets_;
+  std::optional<Identity> identity_;
   Timeline::Entries earlier_runs_;
   Timeline run_{SteadyTime{}};
   std::deque<Told> trouble_;

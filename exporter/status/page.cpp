@@ -507,9 +507,8 @@ Html link_of(const LinkView& link) {
   if (link.latency_max && link.connected == true) {
     more = "max " + duration_text(*link.latency_max);
   }
-  // knet counts the initial state of a link as its first "down".
-  if (link.downs.value_or(0) > 1) {
-    more += (more.empty() ? "went down " : ", went down ") + std::to_string(*link.downs - 1) + "×";
+  if (link.failures > 0) {
+    more += (more.empty() ? "went down " : ", went down ") + std::to_string(link.failures) + "×";
   }
   if (link.had_mtu_bytes) {
     more += (more.empty() ? "MTU " : ", MTU ") + std::to_string(*link.mtu_bytes) + ", was " +

@@ -9,6 +9,7 @@
 
 #include "model/device_vote.h"
 #include "model/forced_quorum.h"
+#include "model/risk.h"
 #include "status/words.h"
 
 namespace corosync_exporter::status {
@@ -46,20 +47,12 @@ std::vector<LinkView> links_of(const View& view, NodeId id) {
     link.latency = view.latency_of(link_id);
     link.latency_max = statistics.latency_max;
     link.downs = statistics.downs;
+    link.failures = failures_of(statistics);
     link.ups = statistics.ups;
   }
   std::vector<LinkView> views(links.size());
   std::ranges::transform(links, views.begin(), [](const auto& entry) { return entry.second; });
   return views;
-}
-
-// Whether quorum is lost if this member fails and others remain. With unequal votes, a tie breaker
-// or a quorum device, this may be true for some members only. Empty if it cannot be known.
-std::optional<bool> is_needed(const Partition& partition, NodeId id) {
-  const Foretold failed = foretell(partition, {id}, Stop::crash);
-  return failed.outlook == Outlook::unknown || failed.cause == Cause::nobody_left
-             ? std::nullopt
-             : std::optional{failed.outlook == Outlook::lost};
 }
 
 std::vector<NodeView> nodes_of(const View& view) {
@@ -187,7 +180,6 @@ class Warnings {
                       " are configured, as after corosync-quorumtool -e or pvecm expected: two "
                       "parts of the cluster can have quorum at the same time"});
     }
-    add_quorum_at_risk(*status_.votes);
     // Not highest_expected: with last_man_standing it keeps its value although all is well.
     for (const auto& [id, node] : votes.nodes) {
       if (expects_other_votes(node, votes)) {
@@ -195,6 +187,24 @@ class Warnings {
              .message = label_of(status_, id) + " expects " + counted(*node.expected, "vote") +
                         ", this node " + std::to_string(votes.expected),
              .node = id});
+      }
+    }
+  }
+
+  void add_risk(const Risk& risk) {
+    const auto warn = [this](std::string message, std::optional<NodeId> node = {}) {
+      add({.kind = WarningKind::no_vote_to_spare, .message = std::move(message), .node = node});
+    };
+    if (risk.kind == Risk::Kind::vote) {
+      warn("If one more vote is lost, quorum may be lost");
+    } else if (risk.kind == Risk::Kind::device) {
+      warn("If the quorum device fails, quorum is lost");
+    } else if (risk.needed.size() == status_.members) {
+      warn(status_.nodes.size() == status_.members ? "If one node fails, quorum is lost"
+                                                   : "If one more node fails, quorum is lost");
+    } else {
+      for (const NodeId id : risk.needed) {
+        warn("If " + label_of(status_, id) + " fails, quorum is lost", id);
       }
     }
   }
@@ -268,45 +278,6 @@ class Warnings {
   }
 
  private:
-  // Under the same conditions as CorosyncQuorumAtRisk in corosync.alerts.rules.yml.
-  void add_quorum_at_risk(const VotesView& view) {
-    const Votes& votes = view.votes;
-    // If no vote and no node is missing, the cluster is as it was planned. last_man_standing lowers
-    // the expected votes after a node has left.
-    const bool are_all_members = std::ranges::none_of(
-        status_.nodes, [](const auto& node) { return !node.member.value_or(true); });
-    const bool is_complete = votes.present >= votes.expected && are_all_members;
-    if (status_.verdict != Standing::quorate || is_complete) {
-      return;
-    }
-    if (needs_each_member(status_)) {
-      add({.kind = WarningKind::no_vote_to_spare,
-           .message = are_all_members ? "If one node fails, quorum is lost"
-                                      : "If one more node fails, quorum is lost"});
-      return;
-    }
-    bool is_needed = false;
-    for (const NodeView& node : status_.nodes) {
-      if (node.needed == true) {
-        is_needed = true;
-        add({.kind = WarningKind::no_vote_to_spare,
-             .message = "If " + node.name + " fails, quorum is lost",
-             .node = node.id});
-      }
-    }
-    if (is_needed) {
-      return;
-    }
-    // With two_node, the last node keeps quorum.
-    if (view.margin <= 0 && !votes.two_node) {
-      add({.kind = WarningKind::no_vote_to_spare,
-           .message = "If one more vote is lost, quorum may be lost"});
-    } else if (view.margin < view.device_cast.value_or(0)) {
-      add({.kind = WarningKind::no_vote_to_spare,
-           .message = "If the quorum device fails, quorum is lost"});
-    }
-  }
-
   // Only for members, because the links to a missing node are always down.
   void add_member(const NodeView& node) {
     for (const LinkView& link : node.links) {
@@ -349,6 +320,9 @@ std::vector<Warning> warnings_of(const Status& status, const View& view) {
   Warnings warnings{status};
   warnings.add_sources();
   warnings.add_votes();
+  if (const auto risk = risk_of(view); risk && risk->kind != Risk::Kind::none) {
+    warnings.add_risk(*risk);
+  }
   warnings.add_nodes();
   warnings.add_redundant_rings();
   if (const Totem* const totem = view.totem()) {

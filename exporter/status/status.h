@@ -39,6 +39,7 @@ struct LinkView {
   std::optional<std::chrono::microseconds> latency{};
   std::optional<std::chrono::microseconds> latency_max{};
   std::optional<std::uint64_t> downs{};
+  std::uint64_t failures = 0;
   std::optional<std::uint64_t> ups{};
 };
 

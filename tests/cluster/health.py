@@ -158,7 +158,8 @@ def _link_families(cluster, node, cmap, statistics):
     links = _links(node, statistics)
     reachable = cluster.reachable(node)
     _check_the_tools_agree(node, links, reachable, cluster.link_status(node))
-    families = {family: {} for family in ('corosync_link_info', *_STATES, *_TURNS, *_MICROSECONDS, *_TRAFFIC)}
+    families = {family: {} for family in ('corosync_link_info', 'corosync_link_failures_total',
+                                          *_STATES, *_TURNS, *_MICROSECONDS, *_TRAFFIC)}
     families['corosync_node_reachable'] = {
         labels(node_id=other, node=name): float(other in reachable)
         for other, name in names.items() if other != node}
@@ -172,6 +173,7 @@ def _link_families(cluster, node, cmap, statistics):
             # Until knet has measured the MTU, it reports at most this one.
             if name != 'mtu' or link[name] > (1206 if ':' in addresses[other, number] else 522):
                 families[family][labels(**which)] = link[name]
+        families['corosync_link_failures_total'][labels(**which)] = max(link['down_count'] - 1, 0)
         if link['latency_samples']:
             for family, name in _MICROSECONDS.items():
                 # While a link is down, its mean latency is out of date.

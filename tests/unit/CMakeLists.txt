@@ -157,6 +157,7 @@ set_tests_properties(every_configuration_and_reload PROPERTIES
 
 add_unit_tests(exposition_tests
   SOURCES
+    alert_facts_test.cpp
     families_test.cpp
     golden_pages_test.cpp
     process_test.cpp

@@ -59,8 +59,13 @@ TEST(RandomEventsTest, TheCoreAgreesWithTheReference) {
         continue;
       }
       ClusterState expected = reference.state();
+      // settlement_test.cpp and alert_facts_test.cpp test these.
+      expected.down_since = state.down_since;
+      expected.quorum_due_at = state.quorum_due_at;
       if (expected.present && state.present) {
-        expected.present->settlement = state.present->settlement;  // see settlement_test.cpp
+        expected.present->settlement = state.present->settlement;
+        expected.present->quorate_since = state.present->quorate_since;
+        expected.present->has_lost_quorum = state.present->has_lost_quorum;
       }
       if (state != expected) {
         // Compare the printed lines, so that gtest shows where they differ.

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "exposition/alert_facts.h"
+
+#include <algorithm>
+#include <chrono>
+#include <optional>
+#include <string>
+
+#include "exposition/family.h"
+#include "model/quorum_due.h"
+
+namespace corosync_exporter::exposition {
+namespace {
+
+void add_duration(const FamilySink& sink, FamilyName name, std::optional<Duration> duration) {
+  if (duration) {
+    Family{name}.add(in_seconds(*duration)).give_to(sink);
+  }
+}
+
+// From corosync, or from the record until corosync has answered.
+void add_identity(const FamilySink& sink, const model::ClusterState& state, const Self& self) {
+  const bool is_recorded = self.storage && self.storage->history;
+  const auto identity = model::identity_of(state);
+  const auto& known = identity || !is_recorded ? identity : self.storage->history->identity;
+  if (!known) {
+    return;
+  }
+  Family{"corosync_local_node_info"}
+      .add(1, {{"cluster_name", known->cluster},
+               {"node_id", to_string(known->node_id)},
+               {"node", known->node}})
+      .give_to(sink);
+  if (known->nodes != 0) {
+    Family{"corosync_nodes"}.add(static_cast<double>(known->nodes)).give_to(sink);
+  }
+}
+
+// If corosync does not run, an attempt to connect fails at once. One that waits has found it.
+std::optional<Duration> down_for(const model::View& view, SteadyTime now, const Self& self) {
+  if (view.is_up()) {
+    return Duration::zero();
+  }
+  const auto since = view.state().down_since;
+  const bool hangs = self.call_in_flight > std::chrono::seconds{10};
+  return since && !hangs ? std::optional{std::max(now - *since, Duration::zero())} : std::nullopt;
+}
+
+void add_missing(const FamilySink& sink, const model::View& view, SteadyTime now) {
+  if (view.quorate() != true || !view.is_settled()) {
+    return;
+  }
+  Family missing{"corosync_node_missing_seconds"};
+  const auto since = view.state().present.value().quorate_since.value_or(now);
+  for (const auto& [id, node] : view.state().nodes) {
+    if (node.name && view.member(id) == false) {
+      missing.add(in_seconds(now - std::max(since, node.last_left.value_or(since))),
+                  {{"node_id", to_string(id)}, {"node", *node.name}});
+    }
+  }
+  missing.give_to(sink);
+}
+
+}  // namespace
+
+void alert_fact_families(const model::View& view, SteadyTime now, const Self& self,
+                         const FamilySink& sink) {
+  add_identity(sink, view.state(), self);
+  add_duration(sink, "corosync_down_seconds", down_for(view, now, self));
+  add_duration(sink, "corosync_quorum_overdue_seconds", quorum_overdue(view.state(), now));
+  add_duration(sink, "corosync_membership_unsettled_seconds",
+               view.is_settled() ? Duration::zero() : view.unsettled_for(now));
+  add_missing(sink, view, now);
+}
+
+}  // namespace corosync_exporter::exposition

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+// The facts that the alerts compare with a threshold, as a scrape shows them.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cmath>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "exposition/renderer.h"
+#include "page_text.h"
+#include "stories.h"
+
+namespace corosync_exporter::model {
+namespace {
+
+using exposition::Self;
+
+constexpr auto absent = std::nullopt;
+
+// In whole seconds, because each step of a story takes a millisecond.
+std::optional<double> shown(const Story& story, const std::string& series, const Self& self = {}) {
+  const PageText page = read_page(exposition::Renderer{exposition::Build{}}.text(
+      std::make_shared<const ClusterState>(story.state()), story.now().steady, self, {}));
+  return page.has(series) ? std::optional{std::round(page.at(series))} : absent;
+}
+
+// Time passes, and corosync answers.
+Story& pass(Story& story, Duration duration) {
+  return story.wait(duration).then(Answered{.at = story.now().steady});
+}
+
+Story& become(Story& story, std::uint64_t sequence, const std::vector<NodeId>& members) {
+  const View before{story.state(), story.now().steady};
+  std::vector<NodeId> left = ids({2, 3});
+  std::erase_if(left, [&](NodeId node) {
+    return before.member(node) != true || std::ranges::count(members, node) != 0;
+  });
+  form(story, ring(1, sequence), members.size() > 1, members, {}, left);
+  return read(story, votes(static_cast<std::uint32_t>(members.size()), members));
+}
+
+Story started_with(const std::vector<NodeId>& members) {
+  Story story;
+  return become(story.connect(), 8, members);
+}
+
+std::optional<double> overdue(const Story& story) {
+  return shown(story, "corosync_quorum_overdue_seconds");
+}
+
+TEST(QuorumOverdueTest, CountsFromALoss) {
+  Story story = started_with(ids({1, 2, 3}));
+  EXPECT_EQ(overdue(story), 0);
+  EXPECT_EQ(overdue(pass(become(story, 12, ids({1})), 7s)), 7);
+  EXPECT_EQ(overdue(pass(become(story, 16, ids({1})), 7s)), 14);
+  EXPECT_EQ(overdue(become(story, 20, ids({1, 2}))), 0);
+}
+
+TEST(QuorumOverdueTest, AStartHasNinetySeconds) {
+  Story story = started_with(ids({1}));
+  EXPECT_EQ(overdue(pass(story, 89s)), absent);
+  EXPECT_EQ(overdue(pass(story, 4s)), 3);
+}
+
+TEST(QuorumOverdueTest, GoesOnIfCorosyncEndsWithoutQuorum) {
+  Story story = started_with(ids({1, 2, 3}));
+  pass(become(story, 12, ids({1})), 7s);
+  EXPECT_EQ(overdue(story.disconnect().wait(20s)), 27);
+}
+
+TEST(QuorumOverdueTest, AStartThatEndsEarlySaysNothing) {
+  Story story = started_with(ids({1}));
+  EXPECT_EQ(overdue(pass(story, 5s).disconnect().wait(10min)), absent);
+}
+
+TEST(QuorumOverdueTest, FollowsTheEndOfCorosyncOnlyIfTheOthersNeededIt) {
+  EXPECT_EQ(overdue(started_with(ids({1, 2, 3})).disconnect().wait(1min)), absent);
+  EXPECT_EQ(overdue(started_with(ids({1, 2})).disconnect().wait(10s)), absent);
+  EXPECT_EQ(overdue(started_with(ids({1, 2})).disconnect().wait(1min)), 50);
+}
+
+TEST(QuorumOverdueTest, IsUnknownIfCorosyncMayBeRunning) {
+  Story story = started_with(ids({1, 2}));
+  EXPECT_EQ(overdue(Story{story}.wait(1min)), absent);  // it hangs
+  EXPECT_EQ(overdue(story.disconnect().then(ConnectFailed{refused}).wait(1min)), absent);
+}
+
+TEST(LostSinceStartTest, TellsALossFromTheWaitAfterAStart) {
+  const auto lost_since = [](const Story& story) {
+    return shown(story, "corosync_quorum_lost_since_start");
+  };
+  Story story = started_with(ids({1}));
+  EXPECT_EQ(lost_since(become(story, 12, ids({1, 2}))), 0);
+  EXPECT_EQ(lost_since(become(become(story, 16, ids({1})), 20, ids({1, 2}))), 1);
+  EXPECT_EQ(lost_since(story.disconnect()), absent);
+  EXPECT_EQ(lost_since(become(story.connect(), 24, ids({1, 2}))), 0);
+}
+
+TEST(DownSecondsTest, CountsOnlyWhileCorosyncDoesNotRun) {
+  const std::string down = "corosync_down_seconds";
+  Story story = started_with(ids({1, 2, 3}));
+  EXPECT_EQ(shown(story, down), 0);
+  EXPECT_EQ(shown(Story{story}.wait(1min), down), absent);  // it hangs
+  story.disconnect().wait(5s).then(ConnectFailed{not_running()}).wait(5s);
+  EXPECT_EQ(shown(story, down), 10);
+  EXPECT_EQ(shown(story, down, {.call_in_flight = 11s}), absent);
+  EXPECT_EQ(shown(story.then(ConnectFailed{refused}), down), absent);
+  EXPECT_EQ(shown(story.then(ConnectFailed{not_running()}).wait(2s), down), 2);
+}
+
+TEST(AtRiskTest, NeedsQuorumAndSomethingMissing) {
+  const std::string risk = "corosync_quorum_at_risk";
+  EXPECT_EQ(shown(started_with(ids({1, 2, 3})), risk), 0);
+  EXPECT_EQ(shown(started_with(ids({1, 2})), risk), 1);
+  EXPECT_EQ(shown(started_with(ids({1})), risk), absent);
+}
+
+TEST(NodeMissingTest, CountsOnlyTheTimeWithQuorum) {
+  const std::string missing = R"(corosync_node_missing_seconds{node_id="3",node="node3"})";
+  Story story = started_with(ids({1, 2, 3}));
+  EXPECT_EQ(shown(pass(story, 4s), missing), absent);
+  EXPECT_EQ(shown(pass(become(story, 12, ids({1, 2})), 6s), missing), 6);
+  EXPECT_EQ(shown(pass(become(story, 16, ids({1})), 6s), missing), absent);
+  EXPECT_EQ(shown(pass(become(story, 20, ids({1, 2})), 3s), missing), 3);
+}
+
+TEST(LocalNodeTest, ComesFromTheRecordUntilCorosyncAnswers) {
+  Replay replay;
+  replay.take(
+      {.what = model::Setup{.node_id = id(7), .node = "old", .cluster = "before", .nodes = 5}});
+  const Self self{.storage = Storage{.history = std::make_shared<const History>(replay.history())}};
+  const std::string recorded =
+      R"(corosync_local_node_info{cluster_name="before",node_id="7",node="old"})";
+  const Story waiting = Story{}.then(ConnectFailed{not_running()});
+  EXPECT_EQ(shown(waiting, recorded), absent);
+  EXPECT_EQ(shown(waiting, recorded, self), 1);
+  EXPECT_EQ(shown(waiting, "corosync_nodes", self), 5);
+
+  const Story answered = started_with(ids({1, 2})).disconnect();
+  EXPECT_EQ(shown(answered, recorded, self), absent);
+  EXPECT_EQ(shown(answered, "corosync_nodes", self), 3);
+}
+
+}  // namespace
+}  // namespace corosync_exporter::model
