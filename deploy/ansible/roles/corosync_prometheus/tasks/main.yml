@@ -28,12 +28,12 @@
     mode: "0644"
   notify: Check and reload Prometheus
 
-# Without a mode and an owner, the file keeps its own.
+# Without a mode and an owner, the file keeps its own. No backup: the edit only adds marked lines, and Ansible's backup
+# can fail on overlayfs.
 - name: Add the rules and the job to the configuration  # noqa: risky-file-permissions
   ansible.builtin.copy:
     content: "{{ _corosync_prometheus_edit.text }}"
     dest: "{{ corosync_prometheus_config_file }}"
     follow: true
-    backup: true
   when: _corosync_prometheus_edit.is_changed
   notify: Check and reload Prometheus
