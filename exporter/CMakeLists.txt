@@ -38,6 +38,7 @@ add_library(model STATIC
   model/risk.cpp
   model/running_configuration.cpp
   model/history.cpp
+  model/incident.cpp
   model/record_entry.cpp
   model/settlement.cpp
   model/symptoms.cpp
@@ -91,6 +92,7 @@ target_link_libraries(corosync_libraries INTERFACE
 
 add_library(record STATIC
   record/backlog.cpp
+  record/boot_status.cpp
   record/decode.cpp
   record/directory.cpp
   record/encode.cpp

@@ -12,6 +12,7 @@
 #include "exposition/family.h"
 #include "model/connect_block.h"
 #include "model/foretell.h"
+#include "model/incident.h"
 #include "model/risk.h"
 
 namespace corosync_exporter::exposition {
@@ -412,6 +413,10 @@ void add_resets(const FamilySink& sink, const Resets& resets) {
              {{"quorum", std::string{model::name_of(newest->last_entry.quorum)}}})
         .give_to(sink);
     add(sink, "corosync_host_last_reset_detected_timestamp_seconds", seconds(newest->detected));
+    if (newest->by_watchdog) {
+      add(sink, "corosync_host_last_reset_by_watchdog", 1);
+    }
+    add(sink, "corosync_host_resets_in_a_row", number(in_a_row(resets)));
   }
 }
 

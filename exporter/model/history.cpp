@@ -5,6 +5,8 @@
 #include <iterator>
 #include <variant>
 
+#include "model/incident.h"
+
 namespace corosync_exporter::model {
 namespace {
 
@@ -66,7 +68,8 @@ std::optional<Told> Replay::take(const RecordEntry& entry) {
                    .nodes = setup->nodes.value_or(0)};
     }
   } else if (const auto* const found = std::get_if<ResetFound>(&entry.what)) {
-    count(found->resets);
+    resets_ = with_incident(found->resets, resets_);
+    boot_after_reset_ = entry.boot;
     before_reset_.clear();
     std::ranges::copy_if(trouble_, std::back_inserter(before_reset_), [&](const Told& told) {
       return std::chrono::abs(end->at - told.at) <= shortly_before;
@@ -99,10 +102,10 @@ std::optional<ResetFound> Replay::reset_before(const std::string& boot, SystemTi
   if (!last_ || last_->boot.empty() || boot.empty() || last_->boot == boot) {
     return std::nullopt;
   }
-  ResetFound found{.resets = resets_};
-  ++found.resets.counts[last_->stamp.quorum];
-  found.resets.newest = {.last_entry = last_->stamp, .detected = now};
-  return found;
+  Resets after{.counts = resets_.counts,
+               .newest = Reset{.last_entry = last_->stamp, .detected = now}};
+  ++after.counts[last_->stamp.quorum];
+  return ResetFound{.resets = with_incident(std::move(after), resets_)};
 }
 
 History Replay::history() const {
@@ -113,10 +116,13 @@ History Replay::history() const {
 }
 
 void Replay::count(const Resets& resets) {
-  if (resets.newest != resets_.newest) {
+  if (resets.counts != resets_.counts || !resets.newest || !resets_.newest) {
+    resets_ = with_incident(resets, resets_);
+    boot_after_reset_.clear();
     before_reset_.clear();
+  } else if (resets.newest->by_watchdog) {
+    resets_.newest->by_watchdog = true;
   }
-  resets_ = resets;
 }
 
 // Each run has a timeline of its own, so that no entry combines changes of several runs.

@@ -54,6 +54,10 @@ class Replay {
                                                        SystemTime now) const;
 
   [[nodiscard]] const Resets& resets() const { return resets_; }
+  // Whether the newest reset led to this boot.
+  [[nodiscard]] bool follows_reset(const std::string& boot) const {
+    return !boot.empty() && boot == boot_after_reset_;
+  }
   [[nodiscard]] History history() const;
 
  private:
@@ -70,6 +74,7 @@ class Replay {
 
   std::optional<Last> last_;
   Resets resets_;
+  std::string boot_after_reset_;
   std::optional<Identity> identity_;
   Timeline::Entries earlier_runs_;
   Timeline run_{SteadyTime{}};

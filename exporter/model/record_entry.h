@@ -93,12 +93,20 @@ struct Setup {
 struct Reset {
   Stamp last_entry{};
   SystemTime detected{};
+  bool by_watchdog = false;  // a watchdog says so; false proves nothing
   bool operator==(const Reset&) const = default;
+};
+// Several resets in a row (incident.h).
+struct Incident {
+  std::uint64_t resets = 0;
+  Reset first{};
+  bool operator==(const Incident&) const = default;
 };
 // All resets since the record began. Each file repeats them, so they outlive the oldest files.
 struct Resets {
   std::map<QuorumState, std::uint64_t> counts{};  // by quorum at the last entry; absent: 0
   std::optional<Reset> newest{};
+  std::optional<Incident> incident{};  // that ends with `newest`; empty if that stands alone
   bool operator==(const Resets&) const = default;
 };
 [[nodiscard]] std::uint64_t count_of(const Resets& resets, QuorumState state);

@@ -41,7 +41,8 @@ model::Setup setup_of_this_machine() {
 Recording::Recording(const std::filesystem::path& directory, EventLoop& loop,
                      const SnapshotCell<model::Snapshot>& newest, const Logger& log)
     : newest_{newest},
-      recorder_{{.directory = directory, .boot = boot_id(log)}, log},
+      recorder_{{.directory = directory, .boot = boot_id(log), .watchdogs = "/sys/class/watchdog"},
+                log},
       sampler_{current_moment().steady},
       setup_{setup_of_this_machine()},
       timer_{loop, [this] { sample(); }} {}

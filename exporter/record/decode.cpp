@@ -266,6 +266,12 @@ Setup read_setup(const Fields& line) {
   return setup;
 }
 
+Reset read_reset(const Fields& line) {
+  return {.last_entry = read_stamp(needed(line.object("last_entry"))),
+          .detected = line.time("detected"),
+          .by_watchdog = line.flag("by_watchdog") == true};
+}
+
 Resets read_resets(const Fields& line) {
   Resets resets;
   const Fields counts = needed(line.object("resets"));
@@ -275,8 +281,12 @@ Resets read_resets(const Fields& line) {
       resets.counts[state] = count;
     }
   }
-  if (const auto last = line.object("last_entry")) {
-    resets.newest = Reset{.last_entry = read_stamp(*last), .detected = line.time("detected")};
+  if (line.object("last_entry")) {
+    resets.newest = read_reset(line);
+  }
+  if (const auto in_a_row = line.number<std::uint32_t>("in_a_row")) {
+    require(resets.newest && *in_a_row > 1);
+    resets.incident = {.resets = *in_a_row, .first = read_reset(needed(line.object("first")))};
   }
   return resets;
 }

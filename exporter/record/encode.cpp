@@ -137,15 +137,26 @@ void put_facts(Line& line, const Setup& setup) {
   }
 }
 
+void put_reset(Line& line, const Reset& reset) {
+  line["detected"] = rfc3339(reset.detected);
+  line["last_entry"]["at"] = rfc3339(reset.last_entry.at);
+  put_quorum(line["last_entry"], reset.last_entry);
+  if (reset.by_watchdog) {
+    line["by_watchdog"] = true;
+  }
+}
+
 void put_facts(Line& line, const Resets& resets) {
   line["kind"] = "resets";
   for (const QuorumState state : quorum_states) {
     line["resets"][std::string{name_of(state)}] = count_of(resets, state);
   }
-  if (const auto& newest = resets.newest) {
-    line["detected"] = rfc3339(newest->detected);
-    line["last_entry"]["at"] = rfc3339(newest->last_entry.at);
-    put_quorum(line["last_entry"], newest->last_entry);
+  if (resets.newest) {
+    put_reset(line, *resets.newest);
+  }
+  if (resets.incident) {
+    line["in_a_row"] = resets.incident->resets;
+    put_reset(line["first"], resets.incident->first);
   }
 }
 

@@ -9,6 +9,7 @@
 #include <variant>
 
 #include "base/clock.h"
+#include "record/boot_status.h"
 #include "record/directory.h"
 #include "record/startup.h"
 
@@ -119,6 +120,7 @@ void Recorder::run() {
     if (current_moment().steady >= retry_at_) {
       try_to_write();
     }
+    ask_watchdog();
     fetch_one();
   }
   try_to_write();
@@ -132,10 +134,13 @@ void Recorder::run() {
 bool Recorder::wait_for_work() {
   Lock lock{mutex_};
   const auto is_asked = [this]() REQUIRES(mutex_) { return is_ending_ || !fetches_.empty(); };
+  const auto has_work = [&]() REQUIRES(mutex_) { return is_asked() || backlog_.since(); };
   if (writing_since_) {
     changed_.wait_until(lock, retry_at_, is_asked);
+  } else if (awaits_watchdog()) {
+    changed_.wait_for(lock, settings_.retry_after, has_work);
   } else {
-    changed_.wait(lock, [&]() REQUIRES(mutex_) { return is_asked() || backlog_.since(); });
+    changed_.wait(lock, has_work);
   }
   return !is_ending_;
 }
@@ -152,12 +157,37 @@ void Recorder::try_to_write() try {
 
 void Recorder::load() {
   auto writer = std::make_unique<Writer>(settings_.directory, settings_.limits);
-  Startup startup = start_run(settings_.directory, settings_.boot, begun_, *writer, log_);
+  const Start start{.boot = settings_.boot,
+                    .at = begun_,
+                    .has_watchdog_fired = has_watchdog_fired(settings_.watchdogs)};
+  Startup startup = start_run(settings_.directory, start, *writer, log_);
   writing_ = std::move(startup.entries);
   writer_ = std::move(writer);
-  auto history = std::make_shared<const History>(std::move(startup.history));
   const Lock lock{mutex_};
-  storage_.history = std::move(history);
+  replay_ = std::move(startup.replay);
+  storage_.history = std::make_shared<const History>(replay_.history());
+}
+
+bool Recorder::awaits_watchdog() const {
+  const auto& newest = replay_.resets().newest;
+  return replay_.follows_reset(settings_.boot) && newest && !newest->by_watchdog;
+}
+
+void Recorder::ask_watchdog() {
+  if (const Lock lock{mutex_}; !awaits_watchdog()) {
+    return;
+  }
+  if (!has_watchdog_fired(settings_.watchdogs)) {
+    return;
+  }
+  const Moment now = current_moment();
+  const Lock lock{mutex_};
+  Resets resets = replay_.resets();
+  resets.newest.value().by_watchdog = true;
+  RecordEntry entry{.stamp = {.at = now.system}, .what = std::move(resets), .boot = settings_.boot};
+  replay_.take(entry);
+  storage_.history = std::make_shared<const History>(replay_.history());
+  backlog_.add(std::move(entry), now.steady);
 }
 
 void Recorder::write_all() {

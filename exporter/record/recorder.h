@@ -35,8 +35,10 @@ class Recorder {
  public:
   struct Settings {
     std::filesystem::path directory;
-    std::string boot;  // the kernel's boot id; if it is empty, no reset is found
+    std::string boot;                   // the kernel's boot id; if it is empty, no reset is found
+    std::filesystem::path watchdogs{};  // see boot_status.h
     Limits limits{};
+    // Also for a watchdog that has not claimed the reset: its driver may be loaded later.
     std::chrono::milliseconds retry_after = std::chrono::seconds{5};
     std::chrono::milliseconds read_patience = std::chrono::seconds{5};
   };
@@ -75,6 +77,8 @@ class Recorder {
   void run();
   [[nodiscard]] bool wait_for_work();
   void load();
+  [[nodiscard]] bool awaits_watchdog() const REQUIRES(mutex_);
+  void ask_watchdog();
   void try_to_write();
   void write_all();
   void write_clean_end();
@@ -96,6 +100,7 @@ class Recorder {
   Backlog backlog_ GUARDED_BY(mutex_);
   std::optional<SteadyTime> writing_since_ GUARDED_BY(mutex_);
   model::Storage storage_ GUARDED_BY(mutex_);
+  model::Replay replay_ GUARDED_BY(mutex_);  // up to the start of this run
   std::list<std::shared_ptr<Fetch>> fetches_ GUARDED_BY(mutex_);
   std::optional<model::Stamp> clean_end_ GUARDED_BY(mutex_);
   bool is_ending_ GUARDED_BY(mutex_) = false;

@@ -5,7 +5,6 @@
 #include <utility>
 #include <variant>
 
-#include "base/clock.h"
 #include "record/directory.h"
 
 namespace corosync_exporter::record {
@@ -35,9 +34,10 @@ void log_reset(const Logger& log, const Stamp& last) {
 
 }  // namespace
 
-Startup start_run(const std::filesystem::path& directory, const std::string& boot, SystemTime begun,
-                  Writer& writer, const Logger& log) {
-  Replay replay;
+Startup start_run(const std::filesystem::path& directory, const Start& start, Writer& writer,
+                  const Logger& log) {
+  Startup startup;
+  Replay& replay = startup.replay;
   std::map<std::string, Unreadable> unreported;  // by file
   std::map<std::string, Unreadable> reported;    // by an earlier start
   read_record(directory,
@@ -59,11 +59,11 @@ Startup start_run(const std::filesystem::path& directory, const std::string& boo
   std::erase_if(unreported, [&](const auto& file) { return reported[file.first] == file.second; });
   writer.remember({.what = replay.resets()});
 
-  Startup startup;
-  const Stamp stamp{.at = begun};
-  const auto now = std::chrono::floor<std::chrono::milliseconds>(current_moment().system);
-  if (auto found = replay.reset_before(boot, now)) {
-    log_reset(log, found->resets.newest->last_entry);
+  const Stamp stamp{.at = std::chrono::floor<std::chrono::milliseconds>(start.at)};
+  if (auto found = replay.reset_before(start.boot, stamp.at)) {
+    Reset& reset = found->resets.newest.value();
+    reset.by_watchdog = start.has_watchdog_fired;
+    log_reset(log, reset.last_entry);
     startup.entries.push_back({.stamp = stamp, .what = *std::move(found)});
   }
   startup.entries.push_back(entry_of({.kind = ChangeKind::exporter_started}, stamp));
@@ -72,10 +72,9 @@ Startup start_run(const std::filesystem::path& directory, const std::string& boo
     startup.entries.push_back({.stamp = stamp, .what = unreadable});
   }
   for (RecordEntry& entry : startup.entries) {
-    entry.boot = boot;
+    entry.boot = start.boot;
     replay.take(entry);
   }
-  startup.history = replay.history();
   return startup;
 }
 

@@ -17,11 +17,17 @@ namespace corosync_exporter::record {
 
 struct Startup {
   std::vector<model::RecordEntry> entries{};  // the first ones of this run, still to be written
-  model::History history{};                   // includes them
+  model::Replay replay{};                     // has taken them, too
+};
+
+struct Start {
+  std::string boot{};
+  SystemTime at{};
+  bool has_watchdog_fired = false;
 };
 
 // `writer` holds the lock, and learns what it needs to know about the files.
-[[nodiscard]] Startup start_run(const std::filesystem::path& directory, const std::string& boot,
-                                SystemTime begun, Writer& writer, const Logger& log);
+[[nodiscard]] Startup start_run(const std::filesystem::path& directory, const Start& start,
+                                Writer& writer, const Logger& log);
 
 }  // namespace corosync_exporter::record

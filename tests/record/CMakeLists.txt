@@ -6,6 +6,7 @@ add_unit_tests(record_tests
     damage_test.cpp
     format_test.cpp
     history_test.cpp
+    incident_test.cpp
     recorder_test.cpp
     sampler_test.cpp
     shown_test.cpp

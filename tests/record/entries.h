@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/history.h"
 #include "model/record_entry.h"
 #include "record/directory.h"
 #include "record/format.h"
@@ -68,7 +69,7 @@ class Script {
   Script& start() { return tell(ChangeKind::exporter_started); }
   Script& stop() { return tell(ChangeKind::exporter_stopped); }
 
-  // Boots again, and finds the reset.
+  // Boots again, and finds the reset. Like 327f6bc, it does not store the incident.
   Script& reset(std::string id) {
     const Stamp last = entries_.back().stamp;
     wait(90s).boot(std::move(id));
@@ -86,6 +87,14 @@ class Script {
   Resets resets_;
   std::vector<RecordEntry> entries_;
 };
+
+inline Replay replayed(const Script& script) {
+  Replay replay;
+  for (const RecordEntry& entry : script.entries()) {
+    replay.take(entry);
+  }
+  return replay;
+}
 
 // Each kind of entry and each field that version 1 began with. version-1/ holds them as that
 // version wrote them, so change neither.

@@ -12,14 +12,6 @@
 namespace corosync_exporter::record {
 namespace {
 
-Replay replayed(const Script& script) {
-  Replay replay;
-  for (const RecordEntry& entry : script.entries()) {
-    replay.take(entry);
-  }
-  return replay;
-}
-
 std::vector<std::string> earlier_sentences(const Script& script) {
   std::vector<std::string> sentences;
   const History history = replayed(script).history();

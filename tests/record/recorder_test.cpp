@@ -16,6 +16,8 @@
 #include "base/clock.h"
 #include "entries.h"
 #include "file_size_limit.h"
+#include "model/incident.h"
+#include "record/boot_status.h"
 #include "temporary.h"
 
 namespace corosync_exporter::record {
@@ -24,10 +26,12 @@ namespace {
 class RecorderTest : public ::testing::Test {
  protected:
   [[nodiscard]] std::unique_ptr<Recorder> started(const std::string& boot) const {
-    auto recorder = std::make_unique<Recorder>(
-        Recorder::Settings{
-            .directory = path, .boot = boot, .retry_after = 10ms, .read_patience = 1min},
-        log);
+    auto recorder = std::make_unique<Recorder>(Recorder::Settings{.directory = path,
+                                                                  .boot = boot,
+                                                                  .watchdogs = watchdogs,
+                                                                  .retry_after = 10ms,
+                                                                  .read_patience = 1min},
+                                               log);
     recorder->start(current_moment());
     return recorder;
   }
@@ -62,7 +66,16 @@ class RecorderTest : public ::testing::Test {
     return count;
   }
 
+  void load_watchdog(const std::string& name, const std::string& status) const {
+    std::filesystem::create_directories(watchdogs / name);
+    std::ofstream{watchdogs / name / "bootstatus"} << status << '\n';
+  }
+  static bool is_by_watchdog(const Storage& storage) {
+    return storage.history && storage.history->resets.newest.value().by_watchdog;
+  }
+
   const TemporaryDirectory directory{};
+  const std::filesystem::path watchdogs = directory.path() / "watchdog";
   const std::filesystem::path path = directory.path() / "record";
   const std::filesystem::path first = path / "record-00000001.jsonl";
   const LogFile log_file{};
@@ -81,6 +94,60 @@ TEST_F(RecorderTest, FindsAResetOnceAndKeepsIt) {
   finish(*started("b"));
   EXPECT_EQ(synced(*started("c")).history->resets, found);
   EXPECT_EQ(logged("stopped without a shutdown"), 1);
+}
+
+TEST_F(RecorderTest, OnlyTheBitOfAResetCountsAsTheWordOfAWatchdog) {
+  EXPECT_FALSE(has_watchdog_fired(watchdogs));
+  for (const char* const status : {"0", "1", "31", "64", "", "yes", "-1", "4294967295"}) {
+    load_watchdog("watchdog0", status);
+    EXPECT_FALSE(has_watchdog_fired(watchdogs)) << status;
+  }
+  load_watchdog("watchdog1", "33");
+  EXPECT_TRUE(has_watchdog_fired(watchdogs));
+}
+
+TEST_F(RecorderTest, AWatchdogSpeaksOnlyOfTheResetThatLedToThisBoot) {
+  started("a")->add(loss);
+  finish(*started("b"));
+  load_watchdog("watchdog0", "32");
+  finish(*started("c"));
+  EXPECT_FALSE(is_by_watchdog(synced(*started("c"))));
+  EXPECT_TRUE(is_by_watchdog(synced(*started("d"))));
+  load_watchdog("watchdog0", "0");
+  EXPECT_FALSE(is_by_watchdog(synced(*started("e"))));
+}
+
+TEST_F(RecorderTest, AWatchdogWhoseDriverComesLateIsRecorded) {
+  started("a")->add(loss);
+  finish(*started("b"));
+  auto recorder = started("b");
+  EXPECT_FALSE(is_by_watchdog(synced(*recorder)));
+  load_watchdog("watchdog0", "32");
+  once(*recorder, is_by_watchdog);
+  finish(*recorder);
+  recorder.reset();
+
+  std::filesystem::remove_all(watchdogs);
+  const Storage later = synced(*started("c"));
+  EXPECT_TRUE(is_by_watchdog(later));
+  EXPECT_EQ(total_of(later.history->resets), 1);
+}
+
+TEST_F(RecorderTest, AnIncidentOutlivesItsFiles) {
+  for (const char* const boot : {"a", "b", "c"}) {
+    synced(*started(boot));
+  }
+  const Resets found = synced(*started("d")).history->resets;
+  EXPECT_EQ(in_a_row(found), 3);
+  started("d")->add(std::vector<RecordEntry>(Backlog::most_entries, loss[0]));
+  started("d")->add(std::vector<RecordEntry>(Backlog::most_entries, loss[0]));
+  const std::vector<Segment> segments = segments_in(path);
+  ASSERT_FALSE(segments.back().after_reset);
+  for (std::size_t i = 0; i + 1 < segments.size(); ++i) {
+    std::filesystem::remove(path / name_of(segments[i]));
+  }
+  EXPECT_EQ(synced(*started("d")).history->resets, found);
+  EXPECT_EQ(in_a_row(synced(*started("e")).history->resets), 4);
 }
 
 TEST_F(RecorderTest, ASecondExporterWaitsForTheFirst) {

@@ -38,6 +38,7 @@ Storage failing_storage() {
   Storage storage = storage_with(entries);
   History history = *storage.history;
   history.resets.newest.value().last_entry.unsettled_for = 4s;
+  history.resets.newest.value().by_watchdog = true;
   storage.history = std::make_shared<const History>(history);
   storage.up = false;
   storage.problem = "cannot write /var/lib/record-00000002.jsonl: Read-only file system";

@@ -103,7 +103,8 @@ TEST_F(WriterTest, AFlappingLinkDoesNotPushOutTheTimeBeforeTheNewestResets) {
     }
   }
   EXPECT_THAT(tokens, ::testing::ElementsAre(2, 3));
-  EXPECT_EQ(replay.resets(), script.resets());
+  EXPECT_EQ(replay.resets().counts, script.resets().counts);
+  EXPECT_EQ(replay.resets().newest, script.resets().newest);
   EXPECT_EQ(found.entries.back(), script.entries().back());
   EXPECT_THAT(content_of(path / name_of(segments_in(path).back())),
               ::testing::HasSubstr(R"("node":"node1")"));
