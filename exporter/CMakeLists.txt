@@ -26,6 +26,7 @@ target_link_libraries(system PUBLIC base PkgConfig::QB)
 
 add_library(model STATIC
   model/apply.cpp
+  model/boot_clock.cpp
   model/changes.cpp
   model/cluster_state.cpp
   model/device_vote.cpp
@@ -43,6 +44,7 @@ add_library(model STATIC
   model/settlement.cpp
   model/symptoms.cpp
   model/timeline.cpp
+  model/trouble.cpp
   model/view.cpp)
 target_link_libraries(model PUBLIC base)
 

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include "model/connect_block.h"
+
 namespace corosync_exporter::model {
 namespace {
 
@@ -81,6 +83,12 @@ std::string_view name_of(Weight weight) {
 }
 
 Weight weight_of(ChangeKind kind) { return row_of(kind).weight; }
+
+Weight weight_of(const Change& change) {
+  const bool is_ordinary = change.kind == ChangeKind::connection_failed && change.failure &&
+                           (is_not_running(*change.failure) || is_not_ready(*change.failure));
+  return is_ordinary ? Weight::info : weight_of(change.kind);
+}
 
 std::string_view name_of(ChangeKind kind) { return row_of(kind).name; }
 

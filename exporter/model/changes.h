@@ -114,4 +114,8 @@ struct Change {
   bool operator==(const Change&) const = default;
 };
 
+// Like that of its kind, but it is ordinary that corosync does not run yet, as at each boot. If it
+// has ended, that is a change of its own.
+[[nodiscard]] Weight weight_of(const Change& change);
+
 }  // namespace corosync_exporter::model

@@ -15,6 +15,20 @@
 
 namespace corosync_exporter::model {
 
+// The record keeps only the text of the system's error.
+[[nodiscard]] inline bool is_not_running(const Failure& failure) {
+  return failure.system_error == ECONNREFUSED || failure.detail == "Connection refused";
+}
+
+[[nodiscard]] inline bool is_not_ready(const Failure& failure) {
+  return failure.error == "CS_ERR_TRY_AGAIN";
+}
+
+// Corosync closes a subscription only when it ends, and does not say whether it was stopped.
+[[nodiscard]] inline bool has_ended(const Failure& failure) {
+  return failure.call.ends_with("_dispatch") && failure.error == "CS_ERR_LIBRARY";
+}
+
 // The label `reason` of corosync_exporter_connect_blocked. Empty if corosync is down, or if the
 // failure passes by itself, as while corosync starts.
 [[nodiscard]] inline std::optional<std::string_view> why_blocked(const Failure& failure) {

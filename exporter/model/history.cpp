@@ -2,7 +2,8 @@
 #include "model/history.h"
 
 #include <algorithm>
-#include <iterator>
+#include <chrono>
+#include <utility>
 #include <variant>
 
 #include "model/incident.h"
@@ -10,24 +11,21 @@
 namespace corosync_exporter::model {
 namespace {
 
-bool is_about(const RecordEntry& entry, ChangeKind kind) {
-  const Change* const change = change_in(entry);
-  return change != nullptr && change->kind == kind;
-}
+constexpr std::size_t most_names = 1024;
+// The exporter stops right after corosync.
+constexpr std::chrono::minutes shutdown_lasts{1};
 
 // Each file begins with these, even before the start of a run.
 bool is_head(const RecordEntry& entry) {
   return std::holds_alternative<Resets>(entry.what) || std::holds_alternative<Setup>(entry.what);
 }
 
-// A lost token that was read only after the departure that it explains would seem to follow it. The
-// signs of that departure say it in the right order.
-bool is_trouble(const Happened& happened) {
-  const Change& change = happened.told.change;
-  if (change.kind == ChangeKind::token_lost || change.kind == ChangeKind::consensus_timed_out) {
-    return happened.place == Timeline::Place::new_entry;
-  }
-  return change.kind == ChangeKind::departure_observed || weight_of(change.kind) >= Weight::warning;
+// What a stop of corosync and of its quorum device looks like on their own node.
+bool is_sign_of_stop(const Change& change, const std::optional<Identity>& self) {
+  return change.kind == ChangeKind::disconnected || change.kind == ChangeKind::connection_failed ||
+         change.kind == ChangeKind::source_failed ||
+         (change.kind == ChangeKind::device_silent && self &&
+          change.nodes == std::vector{self->node_id});
 }
 
 // The newest entries of both, within the limits of one timeline.
@@ -48,33 +46,37 @@ Timeline::Entries joined(Timeline::Entries entries, const Timeline::Entries& new
 }  // namespace
 
 std::optional<Told> Replay::take(const RecordEntry& entry) {
+  follow_clock(entry);
   auto end = end_before(entry);
-  if (end) {
-    run_.add(*end, Timeline::Place::new_entry);
-  }
   if (const auto* const happened = std::get_if<Happened>(&entry.what)) {
-    if (is_about(entry, ChangeKind::exporter_started)) {
+    const Told& told = happened->told;
+    if (end) {
+      run_.add(*end, Timeline::Place::new_entry);
+    }
+    if (told.change.kind == ChangeKind::exporter_started) {
       begin_run();
     }
-    run_.add(happened->told, happened->place);
-    follow_trouble(*happened);
-  } else if (const auto* const resets = std::get_if<Resets>(&entry.what)) {
-    count(*resets);
-  } else if (const auto* const setup = std::get_if<Setup>(&entry.what)) {
-    if (setup->node_id && !setup->node.empty()) {
-      identity_ = {.cluster = setup->cluster,
-                   .node_id = *setup->node_id,
-                   .node = setup->node,
-                   .nodes = setup->nodes.value_or(0)};
+    run_.add(told, happened->place);
+    trouble_.take(*happened);
+    stopped_ =
+        told.change.kind == ChangeKind::exporter_stopped ? std::optional{told.at} : std::nullopt;
+    for (std::size_t i = 0; i < told.names.size(); ++i) {
+      learn_name(node_at(told, i), told.names[i]);
     }
-  } else if (const auto* const found = std::get_if<ResetFound>(&entry.what)) {
-    resets_ = with_incident(found->resets, resets_);
+  } else if (const auto* const resets = std::get_if<Resets>(&entry.what)) {
+    take_head(*resets);
+  } else if (const auto* const setup = std::get_if<Setup>(&entry.what)) {
+    take_setup(*setup);
+  } else if (const auto* const found = std::get_if<ResetFound>(&entry.what);
+             found != nullptr && end) {
+    // It belongs to the boot before.
+    const std::uint64_t number = final_.empty() ? 1 : final_.back()->number + 1;
+    final_ = joined(
+        std::move(final_),
+        {std::make_shared<const TimelineEntry>(TimelineEntry{.number = number, .told = {*end}})});
+    take_reset(found->resets, std::exchange(trouble_, {}).before(end->at));
     boot_after_reset_ = entry.boot;
-    before_reset_.clear();
-    std::ranges::copy_if(trouble_, std::back_inserter(before_reset_), [&](const Told& told) {
-      return std::chrono::abs(end->at - told.at) <= shortly_before;
-    });
-    trouble_.clear();
+    is_detected_final_ = false;
   }
   if (is_about(entry, ChangeKind::exporter_stopped) ||
       std::holds_alternative<ResetFound>(entry.what)) {
@@ -83,6 +85,38 @@ std::optional<Told> Replay::take(const RecordEntry& entry) {
     last_ = {.stamp = entry.stamp, .boot = entry.boot};
   }
   return end;
+}
+
+void Replay::skip() {
+  clock_.skip();
+  last_.reset();
+  stopped_.reset();
+  follows_gap_ = true;
+}
+
+void Replay::follow_clock(const RecordEntry& entry) {
+  const BootClock::News news = clock_.take(entry);
+  if (news.is_new_boot) {
+    end_boot();
+  }
+  if (news.are_final) {
+    begin_run();
+    final_ = joined(std::move(final_), std::exchange(earlier_runs_, {}));
+    is_detected_final_ = true;
+  }
+  if (news.correction == Duration::zero()) {
+    return;
+  }
+  const auto move = [&](Told told) { return moved(std::move(told), news.correction); };
+  Timeline::revise(earlier_runs_, move);
+  run_.revise(move);
+  trouble_.move(news.correction);
+  if (last_) {
+    last_->stamp.at = moved(last_->stamp.at, news.correction);
+  }
+  if (resets_.newest && !is_detected_final_) {
+    resets_.newest->detected = moved(resets_.newest->detected, news.correction);
+  }
 }
 
 std::optional<Told> Replay::end_before(const RecordEntry& entry) const {
@@ -109,44 +143,92 @@ std::optional<ResetFound> Replay::reset_before(const std::string& boot, SystemTi
 }
 
 History Replay::history() const {
-  return {.resets = resets_,
-          .identity = identity_,
-          .before_reset = before_reset_,
-          .earlier = joined(earlier_runs_, run_.entries())};
+  History history{.resets = resets_,
+                  .identity = identity_,
+                  .incident = incident_,
+                  .earlier = joined(joined(final_, earlier_runs_), run_.entries())};
+  if (resets_.newest) {
+    history.incident.back().reset = *resets_.newest;
+  }
+  const auto name = [this](Told told) { return named(std::move(told), names_); };
+  Timeline::revise(history.earlier, name);
+  for (ResetStory& story : history.incident) {
+    std::ranges::transform(story.before, story.before.begin(), name);
+  }
+  return history;
 }
 
-void Replay::count(const Resets& resets) {
+// The steps of the clock say more about `detected` than a head of 327f6bc, unless some are missing.
+void Replay::take_head(const Resets& resets) {
   if (resets.counts != resets_.counts || !resets.newest || !resets_.newest) {
-    resets_ = with_incident(resets, resets_);
+    take_reset(resets, {});
     boot_after_reset_.clear();
-    before_reset_.clear();
+    is_detected_final_ = true;
+    follows_gap_ = true;
+  } else if (follows_gap_) {
+    resets_.newest = resets.newest;
   } else if (resets.newest->by_watchdog) {
     resets_.newest->by_watchdog = true;
   }
+}
+
+void Replay::take_setup(const Setup& setup) {
+  if (setup.node_id && !setup.node.empty()) {
+    identity_ = {.cluster = setup.cluster,
+                 .node_id = *setup.node_id,
+                 .node = setup.node,
+                 .nodes = setup.nodes.value_or(0)};
+    learn_name(*setup.node_id, setup.node);
+  }
+  for (const auto& [id, name] : setup.names) {
+    learn_name(id, name);
+  }
+}
+
+void Replay::take_reset(const Resets& resets, std::vector<Told> before) {
+  if (resets_.newest) {
+    incident_.back().reset = *resets_.newest;
+  }
+  resets_ = with_incident(resets, resets_);
+  follows_gap_ = false;
+  if (!resets_.incident) {
+    incident_.clear();
+  } else if (const Reset& first = resets_.incident->first;
+             incident_.empty() || incident_.front().reset.last_entry != first.last_entry) {
+    incident_ = {{.reset = first}};  // the files about it are gone
+  }
+  if (resets_.newest) {
+    incident_.push_back({.number = in_a_row(resets_), .before = std::move(before)});
+  }
+  if (incident_.size() > most_stories) {
+    incident_.erase(incident_.begin() + 1);
+  }
+}
+
+void Replay::learn_name(NodeId id, const std::string& name) {
+  if (!name.empty() && (names_.size() < most_names || names_.contains(id))) {
+    names_[id] = name;
+  }
+}
+
+// Only the next boot shows that corosync ended because the machine was shut down.
+void Replay::end_boot() {
+  const auto stopped = std::exchange(stopped_, std::nullopt);
+  if (!stopped) {
+    return;
+  }
+  trouble_ = {};
+  run_.revise([&](Told told) {
+    told.is_of_shutdown = is_sign_of_stop(told.change, identity_) &&
+                          std::chrono::abs(*stopped - told.at) <= shutdown_lasts;
+    return told;
+  });
 }
 
 // Each run has a timeline of its own, so that no entry combines changes of several runs.
 void Replay::begin_run() {
   earlier_runs_ = joined(std::move(earlier_runs_), run_.entries());
   run_ = Timeline{SteadyTime{}};
-}
-
-// Trouble that ended with the return of quorum did not lead to a later reset.
-void Replay::follow_trouble(const Happened& happened) {
-  const Told& told = happened.told;
-  if (told.change.kind == ChangeKind::quorum_regained) {
-    trouble_.clear();
-  } else if (is_trouble(happened)) {
-    // A link that flaps must not displace all else.
-    std::erase_if(trouble_, [&](const Told& old) {
-      return old.change.kind == told.change.kind && old.change.nodes == told.change.nodes &&
-             old.change.links == told.change.links;
-    });
-    trouble_.push_back(told);
-    if (trouble_.size() > most_before_reset) {
-      trouble_.pop_front();
-    }
-  }
 }
 
 }  // namespace corosync_exporter::model

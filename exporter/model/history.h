@@ -2,28 +2,35 @@
 // What the record says about the time before this run: its entries, and whether the machine was
 // reset. The size is limited, whatever the record holds.
 //
-// Pure. Threads: plain values. All times of a Told are on record_clock.
+// Pure. Threads: plain values. All times of a Told are on record_clock, and corrected
+// (boot_clock.h).
 #pragma once
 
-#include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "model/boot_clock.h"
 #include "model/record_entry.h"
 #include "model/timeline.h"
+#include "model/trouble.h"
 
 namespace corosync_exporter::model {
+
+struct ResetStory {
+  Reset reset{};
+  std::uint64_t number = 1;    // within its incident
+  std::vector<Told> before{};  // the last signs of trouble (trouble.h), oldest first
+};
 
 struct History {
   Resets resets{};
   std::optional<Identity> identity{};  // the newest that corosync has reported
-  // The last signs of trouble before the newest reset, oldest first.
-  std::vector<Told> before_reset{};
+  // The first reset of the newest incident, and its newest ones. It ends with `resets.newest`.
+  std::vector<ResetStory> incident{};
   // The newest entries of earlier runs, with their starts and ends; oldest first.
   Timeline::Entries earlier{};
 };
@@ -40,14 +47,15 @@ struct Storage {
 // Takes the entries of a record, oldest first.
 class Replay {
  public:
-  static constexpr std::size_t most_before_reset = 8;
-  static constexpr std::chrono::minutes shortly_before{10};
+  static constexpr std::size_t most_stories = 4;
 
   // Returns the end of a run that only this entry reveals: host_reset or exporter_killed, at the
   // time of that run's last entry.
   std::optional<Told> take(const RecordEntry& entry);
   // Entries are missing before the next one, so it is unknown how their run ended.
-  void skip() { last_.reset(); }
+  void skip();
+  // Like take(), for a step of the clock that belongs to the present run, so not into `earlier`.
+  void follow_clock(const RecordEntry& entry);
 
   // The resets including the one that a start in this boot finds. Empty if there was none.
   [[nodiscard]] std::optional<ResetFound> reset_before(const std::string& boot,
@@ -58,6 +66,7 @@ class Replay {
   [[nodiscard]] bool follows_reset(const std::string& boot) const {
     return !boot.empty() && boot == boot_after_reset_;
   }
+  [[nodiscard]] const Names& names() const { return names_; }
   [[nodiscard]] History history() const;
 
  private:
@@ -68,18 +77,27 @@ class Replay {
   };
 
   [[nodiscard]] std::optional<Told> end_before(const RecordEntry& entry) const;
-  void count(const Resets& resets);
+  void take_head(const Resets& resets);
+  void take_setup(const Setup& setup);
+  void take_reset(const Resets& resets, std::vector<Told> before);
+  void learn_name(NodeId id, const std::string& name);
+  void end_boot();
   void begin_run();
-  void follow_trouble(const Happened& happened);
 
+  BootClock clock_;
   std::optional<Last> last_;
+  std::optional<SteadyTime> stopped_;  // the clean end of the newest run
   Resets resets_;
+  std::vector<ResetStory> incident_;
   std::string boot_after_reset_;
+  bool is_detected_final_ = true;  // of the newest reset
+  bool follows_gap_ = false;       // since the newest reset was found
   std::optional<Identity> identity_;
-  Timeline::Entries earlier_runs_;
+  Names names_;
+  Timeline::Entries final_;         // their times are final
+  Timeline::Entries earlier_runs_;  // after those
   Timeline run_{SteadyTime{}};
-  std::deque<Told> trouble_;
-  std::vector<Told> before_reset_;
+  Trouble trouble_;
 };
 
 }  // namespace corosync_exporter::model

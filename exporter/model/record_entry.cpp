@@ -101,6 +101,12 @@ Setup updated(Setup setup, const ClusterState& state, SteadyTime now) {
   const auto configured = std::ranges::count_if(
       state.nodes.map(), [](const auto& entry) { return entry.second.configured; });
   setup.nodes = configured > 0 ? std::optional<std::uint64_t>{configured} : std::nullopt;
+  setup.names.clear();
+  for (const auto& [id, node] : state.nodes) {
+    if (node.name && setup.names.size() < Setup::most_names) {
+      setup.names[id] = short_name(*node.name);
+    }
+  }
   const View view{state, now};
   if (const Totem* const totem = view.totem()) {
     setup.token_timeout = totem->settings.token_timeout;
@@ -144,6 +150,11 @@ RecordEntry entry_of(Change change, Stamp stamp) {
 const Change* change_in(const RecordEntry& entry) {
   const auto* const happened = std::get_if<Happened>(&entry.what);
   return happened != nullptr ? &happened->told.change : nullptr;
+}
+
+bool is_about(const RecordEntry& entry, ChangeKind kind) {
+  const Change* const change = change_in(entry);
+  return change != nullptr && change->kind == kind;
 }
 
 }  // namespace corosync_exporter::model

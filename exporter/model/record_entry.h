@@ -5,6 +5,7 @@
 
 #include <array>
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -84,6 +85,8 @@ struct Setup {
   std::optional<Duration> token_timeout{};
   std::optional<Duration> consensus_timeout{};
   std::map<LinkNumber, std::string> links{};  // this node's address on each
+  Names names{};                              // of the first `most_names` nodes
+  static constexpr std::size_t most_names = 64;
   bool operator==(const Setup&) const = default;
 };
 // `setup` with all that the state knows now.
@@ -134,7 +137,8 @@ struct UnknownKind {
 struct RecordEntry {
   Stamp stamp{};
   std::variant<Happened, Sample, Setup, Resets, ResetFound, Unreadable, UnknownKind> what{};
-  std::string boot{};  // the kernel's boot id; empty if it is unknown
+  std::string boot{};                // the kernel's boot id; empty if it is unknown
+  std::optional<Duration> uptime{};  // of the machine; only at the start of a run
   bool operator==(const RecordEntry&) const = default;
 };
 
@@ -146,5 +150,6 @@ struct RecordEntry {
 
 // The entry's change if it has one, otherwise null.
 [[nodiscard]] const Change* change_in(const RecordEntry& entry);
+[[nodiscard]] bool is_about(const RecordEntry& entry, ChangeKind kind);
 
 }  // namespace corosync_exporter::model

@@ -104,6 +104,36 @@ Told told_of(const Change& change, const ClusterState& after, SteadyTime now) {
   return fresh;
 }
 
+Weight weight_of(const Told& told) {
+  return told.is_of_shutdown ? Weight::info : weight_of(told.change);
+}
+
+Names names_of(const ClusterState& state) {
+  Names names;
+  for (const auto& [id, node] : state.nodes) {
+    if (node.name) {
+      names[id] = name_of(id, state);
+    }
+  }
+  return names;
+}
+
+bool lacks_names(const Told& told) { return std::ranges::any_of(told.names, &std::string::empty); }
+
+NodeId node_at(const Told& told, std::size_t index) {
+  return told.change.links.empty() ? told.change.nodes[index] : told.change.links[index].first;
+}
+
+Told named(Told told, const Names& names) {
+  for (std::size_t i = 0; i < told.names.size(); ++i) {
+    if (const auto name = names.find(node_at(told, i));
+        told.names[i].empty() && name != names.end()) {
+      told.names[i] = name->second;
+    }
+  }
+  return told;
+}
+
 const Told* find_told(const TimelineEntry& entry, ChangeKind kind) {
   const auto found =
       std::ranges::find(entry.told, kind, [](const Told& said) { return said.change.kind; });
@@ -141,6 +171,24 @@ void Timeline::add(Told told, Place place) {
   newest.told.push_back(std::move(told));
   entries_.push_back(std::make_shared<const TimelineEntry>(std::move(newest)));
   drop_oldest();
+}
+
+void Timeline::revise(Entries& entries, const Revision& revision) {
+  for (auto& entry : entries) {
+    TimelineEntry revised = *entry;
+    for (Told& told : revised.told) {
+      told = revision(std::move(told));
+    }
+    if (revised != *entry) {
+      entry = std::make_shared<const TimelineEntry>(std::move(revised));
+    }
+  }
+}
+
+bool Timeline::lacks_names() const {
+  return std::ranges::any_of(entries_, [](const auto& entry) {
+    return std::ranges::any_of(entry->told, model::lacks_names);
+  });
 }
 
 // Called when a new entry begins, so the newest entry is complete. If the same entry already exists

@@ -11,6 +11,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -31,8 +33,18 @@ struct Told {
   std::vector<std::string> names{};
   std::size_t more = 0;
   SteadyTime last{};  // only if the entry combines several: `at` is the first time, this the last
+  bool is_of_shutdown = false;  // the record shows that a clean shutdown of the machine caused it
   bool operator==(const Told&) const = default;
 };
+[[nodiscard]] Weight weight_of(const Told& told);
+
+// Nodes may join before the exporter can read their names.
+using Names = std::map<NodeId, std::string>;
+[[nodiscard]] Names names_of(const ClusterState& state);
+[[nodiscard]] bool lacks_names(const Told& told);
+// The node of each element of `told.names`.
+[[nodiscard]] NodeId node_at(const Told& told, std::size_t index);
+[[nodiscard]] Told named(Told told, const Names& names);
 
 // `change`, which led to the state `after`, within the limits of a Told.
 [[nodiscard]] Told told_of(const Change& change, const ClusterState& after, SteadyTime now);
@@ -82,6 +94,12 @@ class Timeline {
   // event makes a copy.
   using Entries = std::deque<std::shared_ptr<const TimelineEntry>>;
   [[nodiscard]] const Entries& entries() const { return entries_; }
+  // Replaces each change by what `revision` makes of it. That must keep its nodes and links.
+  using Revision = std::function<Told(Told)>;
+  static void revise(Entries& entries, const Revision& revision);
+  void revise(const Revision& revision) { revise(entries_, revision); }
+  [[nodiscard]] bool lacks_names() const;
+
   [[nodiscard]] SteadyTime begun() const { return begun_; }
 
   // Since when the current quorum verdict is true. Valid while corosync is up; empty before the

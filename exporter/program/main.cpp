@@ -52,9 +52,8 @@ constexpr int exit_must_not = 1;  // --may-stop: quorum would be lost
 constexpr int exit_usage = 2;
 constexpr int exit_unknown = 3;  // for example, not connected to corosync
 
-// SIGTERM ends the program within a second, whatever corosync and the disk do.
+// SIGTERM ends the program within a second, whatever corosync does.
 constexpr std::chrono::milliseconds patience{500};
-constexpr std::chrono::milliseconds disk_patience{800};
 
 // HTTP handlers take about a millisecond. One that takes this long hangs.
 constexpr std::chrono::seconds handler_patience{30};
@@ -130,17 +129,17 @@ int run(EventLoop& loop) {
   }
 }
 
-// Like end(watcher, status), and also for the recorder's thread, which may wait for the disk. The
-// kernel may then keep the process and its descriptors until the disk answers, so the server gives
-// up its port before.
+// Like end(watcher, status), but waits for the disk until the service manager kills the process, or
+// a user presses Ctrl-C: without its clean end in the record, a reboot looks like a reset.
 void end(watch::Watcher& watcher, Recording& recording, std::optional<web::Server>& server,
-         int status) {
-  const SteadyTime until = current_moment().steady + disk_patience;
+         const Logger& log, int status) {
   recording.finish();
+  server.reset();
+  std::signal(SIGINT, [](int) { _exit(EXIT_SUCCESS); });
   const bool has_watcher_ended = watcher.stop(patience);
-  if (!recording.recorder().wait(until)) {
-    server.reset();
-    _exit(status);
+  if (!recording.recorder().wait(current_moment().steady + std::chrono::seconds{1})) {
+    log.warn("waiting for the disk, to end the record");
+    recording.recorder().join();
   }
   if (!has_watcher_ended) {
     _exit(status);
@@ -215,13 +214,13 @@ int serve(const Options& options, const Logger& log) {
   const Watchdog watchdog{loop, manager, [&server] { return answers(*server); }};
   manager.ready();
   if (recording) {
-    recording->start();
+    recording->start([&watcher] { watcher.look_for_step(); });
   }
   watcher.start();
   const int status = run(loop);
   manager.stopping();
   if (recording) {
-    end(watcher, *recording, server, status);
+    end(watcher, *recording, server, log, status);
   } else {
     end(watcher, status);
   }

@@ -47,11 +47,13 @@ Recording::Recording(const std::filesystem::path& directory, EventLoop& loop,
       setup_{setup_of_this_machine()},
       timer_{loop, [this] { sample(); }} {}
 
-void Recording::start() {
-  const Moment now = current_moment();
-  recorder_.add({{.stamp = {.at = now.system}, .what = setup_}});
-  recorder_.start(now);
-  wait_for_sample(now.steady);
+void Recording::start(std::function<void()> look_for_step) {
+  look_for_step_ = std::move(look_for_step);
+  const SteadyTime now = current_moment().steady;
+  const SystemTime at = on_clock(newest_.read()->state.clock, now);
+  recorder_.add({{.stamp = {.at = at}, .what = setup_}});
+  recorder_.start({.steady = now, .system = at});
+  wait_for_sample(now);
 }
 
 void Recording::take(model::Snapshot& fresh) {
@@ -69,21 +71,26 @@ void Recording::take(model::Snapshot& fresh) {
 }
 
 void Recording::finish() {
+  const auto newest = newest_on_clock();
   timer_.cancel();
-  const Moment now = current_moment();
-  model::Stamp stamp = stamp_of(newest_.read()->state, now.steady);
-  stamp.at = now.system;
-  recorder_.finish(stamp);
+  recorder_.finish(stamp_of(newest->state, current_moment().steady));
+}
+
+// A reader corrects all entries before a step of the clock, so the step must come first.
+std::shared_ptr<const model::Snapshot> Recording::newest_on_clock() {
+  if (step_between(newest_.read()->state.clock, current_moment())) {
+    look_for_step_();
+  }
+  return newest_.read();
 }
 
 void Recording::sample() {
-  const Moment now = current_moment();
-  if (now.steady >= sampler_.due(now.steady)) {
-    model::RecordEntry entry = sampler_.sample(newest_.read()->state, now.steady);
-    entry.stamp.at = now.system;  // the state may not know yet that the clock was set
-    recorder_.add({std::move(entry)});
+  const auto newest = newest_on_clock();
+  const SteadyTime now = current_moment().steady;
+  if (now >= sampler_.due(now)) {
+    recorder_.add({sampler_.sample(newest->state, now)});
   }
-  wait_for_sample(now.steady);
+  wait_for_sample(now);
 }
 
 void Recording::wait_for_sample(SteadyTime now) {

@@ -6,6 +6,8 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
+#include <memory>
 
 #include "base/log.h"
 #include "base/snapshot_cell.h"
@@ -23,7 +25,8 @@ class Recording {
   Recording(const std::filesystem::path& directory, EventLoop& loop,
             const SnapshotCell<model::Snapshot>& newest, const Logger& log);
 
-  void start();
+  // `look_for_step` must publish a snapshot that knows whether the system clock was set.
+  void start(std::function<void()> look_for_step);
   // Takes the news out of the snapshot.
   void take(model::Snapshot& fresh);
   // Ends the run. Then wait for the recorder.
@@ -33,6 +36,7 @@ class Recording {
   [[nodiscard]] record::Recorder& recorder() { return recorder_; }
 
  private:
+  [[nodiscard]] std::shared_ptr<const model::Snapshot> newest_on_clock();
   void sample();
   void wait_for_sample(SteadyTime now);
 
@@ -40,6 +44,7 @@ class Recording {
   record::Recorder recorder_;
   record::Sampler sampler_;
   model::Setup setup_;
+  std::function<void()> look_for_step_;
   Timer timer_;
   SteadyTime due_;  // when `timer_` expires
 };

@@ -84,10 +84,11 @@ class Fields {
     return field != nullptr ? std::optional{Fields{*field}} : std::nullopt;
   }
 
-  [[nodiscard]] std::vector<Fields> list(const char* key) const {
+  [[nodiscard]] std::vector<Fields> list(const char* key,
+                                         std::size_t most = Timeline::most_subjects) const {
     std::vector<Fields> objects;
     if (const auto* const field = find(key)) {
-      require(field->is_array() && field->size() <= Timeline::most_subjects);
+      require(field->is_array() && field->size() <= most);
       for (const auto& one : *field) {
         objects.emplace_back(one);
       }
@@ -263,6 +264,9 @@ Setup read_setup(const Fields& line) {
   for (const Fields& link : line.list("links")) {
     setup.links[link.link()] = link.text("address");
   }
+  for (const Fields& node : line.list("nodes", Setup::most_names)) {
+    setup.names[node.node()] = node.text("name");
+  }
   return setup;
 }
 
@@ -292,7 +296,9 @@ Resets read_resets(const Fields& line) {
 }
 
 RecordEntry read_entry(const Fields& line) {
-  RecordEntry entry{.stamp = read_stamp(line), .boot = line.text("boot")};
+  RecordEntry entry{.stamp = read_stamp(line),
+                    .boot = line.text("boot"),
+                    .uptime = line.seconds("uptime_seconds")};
   const std::string kind = line.text("kind");
   if (kind == "sample") {
     entry.what = read_sample(line);

@@ -135,6 +135,9 @@ void put_facts(Line& line, const Setup& setup) {
   for (const auto& [number, address] : setup.links) {
     line["links"].push_back({{"link", number}, {"address", address}});
   }
+  for (const auto& [id, name] : setup.names) {
+    line["nodes"].push_back(subject(id, name));
+  }
 }
 
 void put_reset(Line& line, const Reset& reset) {
@@ -181,6 +184,7 @@ std::string encode(const RecordEntry& entry) {
   std::visit([&](const auto& what) { put_facts(line, what); }, entry.what);
   put_quorum(line, entry.stamp);
   put(line, "boot", entry.boot);
+  put(line, "uptime_seconds", entry.uptime);
   return line.dump(-1, ' ', /*ensure_ascii=*/true, Line::error_handler_t::replace) + "\n";
 }
 

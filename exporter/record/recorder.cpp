@@ -34,7 +34,7 @@ Recorder::~Recorder() {
 }
 
 void Recorder::start(Moment now) {
-  begun_ = now.system;
+  begun_ = now;
   {
     const Lock lock{mutex_};
     writing_since_ = now.steady;  // the entry of the start
@@ -49,7 +49,15 @@ void Recorder::add(std::vector<RecordEntry> entries) {
   const SteadyTime now = current_moment().steady;
   const Lock lock{mutex_};
   for (RecordEntry& entry : entries) {
+    const Change* const change = change_in(entry);
+    if (change != nullptr && is_clock_step(change->kind) && steps_.size() < Backlog::most_entries) {
+      steps_.push_back(entry);
+      steps_.back().boot = settings_.boot;
+    }
     backlog_.add(std::move(entry), now);
+  }
+  if (storage_.history && !steps_.empty()) {
+    update_history();
   }
   changed_.notify_all();
 }
@@ -165,6 +173,13 @@ void Recorder::load() {
   writer_ = std::move(writer);
   const Lock lock{mutex_};
   replay_ = std::move(startup.replay);
+  update_history();
+}
+
+void Recorder::update_history() {
+  for (const RecordEntry& step : std::exchange(steps_, {})) {
+    replay_.follow_clock(step);
+  }
   storage_.history = std::make_shared<const History>(replay_.history());
 }
 
@@ -186,7 +201,7 @@ void Recorder::ask_watchdog() {
   resets.newest.value().by_watchdog = true;
   RecordEntry entry{.stamp = {.at = now.system}, .what = std::move(resets), .boot = settings_.boot};
   replay_.take(entry);
-  storage_.history = std::make_shared<const History>(replay_.history());
+  update_history();
   backlog_.add(std::move(entry), now.steady);
 }
 
@@ -199,6 +214,11 @@ void Recorder::write_all() {
     }
     if (writing_.empty()) {
       return;
+    }
+    // Heads have the corrected time of the newest reset, because they outlive the steps.
+    if (!std::holds_alternative<ResetFound>(writing_.front().what)) {
+      const Lock lock{mutex_};
+      writer_->remember({.what = replay_.resets()});
     }
     for (RecordEntry& entry : writing_) {
       entry.boot = settings_.boot;

@@ -3,7 +3,7 @@
 // was reset, and then writes and syncs each entry. If the disk fails, it tries again; if it stalls,
 // only this thread waits.
 //
-// Threads: any may call any function. Only read() and wait() wait, and not beyond their limits.
+// Threads: any may call any function. Only read(), wait() and join() wait.
 #pragma once
 
 #include <chrono>
@@ -51,13 +51,16 @@ class Recorder {
   Recorder(const Recorder&) = delete;
   Recorder& operator=(const Recorder&) = delete;
 
-  // Begins the run, and starts the thread.
+  // Begins the run, and starts the thread. Each entry must be on the clock of `now`, or follow the
+  // entry about a step of the clock.
   void start(Moment now);
   void add(std::vector<model::RecordEntry> entries);
   // Ends the run cleanly.
   void finish(model::Stamp stamp);
-  // Returns false if the thread has not ended by then; then end the process with _exit.
+  // Returns false if the thread has not ended by then.
   [[nodiscard]] bool wait(SteadyTime until);
+  // Waits for the disk without limit. REQUIRES: finish() was called.
+  void join() { thread_.join(); }
 
   [[nodiscard]] model::Storage storage(SteadyTime now) const;
 
@@ -79,6 +82,7 @@ class Recorder {
   void load();
   [[nodiscard]] bool awaits_watchdog() const REQUIRES(mutex_);
   void ask_watchdog();
+  void update_history() REQUIRES(mutex_);
   void try_to_write();
   void write_all();
   void write_clean_end();
@@ -90,7 +94,7 @@ class Recorder {
   const Logger& log_;
 
   // Used by the recorder's thread only, once that runs:
-  SystemTime begun_;
+  Moment begun_;
   std::unique_ptr<Writer> writer_;           // null until the record has been read
   std::vector<model::RecordEntry> writing_;  // taken from the backlog, and not synced yet
   SteadyTime retry_at_;
@@ -100,7 +104,8 @@ class Recorder {
   Backlog backlog_ GUARDED_BY(mutex_);
   std::optional<SteadyTime> writing_since_ GUARDED_BY(mutex_);
   model::Storage storage_ GUARDED_BY(mutex_);
-  model::Replay replay_ GUARDED_BY(mutex_);  // up to the start of this run
+  model::Replay replay_ GUARDED_BY(mutex_);                   // up to the start of this run
+  std::vector<model::RecordEntry> steps_ GUARDED_BY(mutex_);  // of the clock, not yet in `replay_`
   std::list<std::shared_ptr<Fetch>> fetches_ GUARDED_BY(mutex_);
   std::optional<model::Stamp> clean_end_ GUARDED_BY(mutex_);
   bool is_ending_ GUARDED_BY(mutex_) = false;

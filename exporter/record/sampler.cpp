@@ -40,7 +40,7 @@ bool is_wrong(const ClusterState& state, SteadyTime now) {
 void Sampler::follow(const ClusterState& state, std::span<const RecordEntry> news, SteadyTime now) {
   const bool warns = std::ranges::any_of(news, [](const RecordEntry& entry) {
     const Change* const change = change_in(entry);
-    return change != nullptr && weight_of(change->kind) >= Weight::warning;
+    return change != nullptr && weight_of(*change) >= Weight::warning;
   });
   if (warns) {
     last_warning_ = now;

@@ -59,7 +59,7 @@ Startup start_run(const std::filesystem::path& directory, const Start& start, Wr
   std::erase_if(unreported, [&](const auto& file) { return reported[file.first] == file.second; });
   writer.remember({.what = replay.resets()});
 
-  const Stamp stamp{.at = std::chrono::floor<std::chrono::milliseconds>(start.at)};
+  const Stamp stamp{.at = std::chrono::floor<std::chrono::milliseconds>(start.at.system)};
   if (auto found = replay.reset_before(start.boot, stamp.at)) {
     Reset& reset = found->resets.newest.value();
     reset.by_watchdog = start.has_watchdog_fired;
@@ -67,6 +67,7 @@ Startup start_run(const std::filesystem::path& directory, const Start& start, Wr
     startup.entries.push_back({.stamp = stamp, .what = *std::move(found)});
   }
   startup.entries.push_back(entry_of({.kind = ChangeKind::exporter_started}, stamp));
+  startup.entries.back().uptime = start.at.steady.time_since_epoch();
   for (const auto& [file, unreadable] : unreported) {
     log_unreadable(log, directory, unreadable);
     startup.entries.push_back({.stamp = stamp, .what = unreadable});

@@ -22,7 +22,7 @@ struct Startup {
 
 struct Start {
   std::string boot{};
-  SystemTime at{};
+  Moment at{};
   bool has_watchdog_fired = false;
 };
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "model/connect_block.h"
 #include "status/words.h"
 
 namespace corosync_exporter::status {
@@ -93,15 +94,22 @@ std::string how_they_left(const Told& departure) {
   return seen.empty() ? ", with no lost token seen here" : " after " + seen;
 }
 
+std::string with_detail(const std::string& words, const Failure& failure) {
+  return words + " (" + failure.call + ": " + failure.error +
+         (failure.detail.empty() ? "" : ", " + failure.detail) + ")";
+}
+
 std::string phrase(const Told& told, std::optional<Duration> loss_so_far, bool often) {
   const Change& change = told.change;
   switch (change.kind) {
     case ChangeKind::connected:
       return "connected to corosync";
     case ChangeKind::connection_failed:
-      return "cannot connect to corosync: " + describe(*change.failure);
+      return with_detail(why_not_connected(*change.failure), *change.failure);
     case ChangeKind::disconnected:
-      return "connection to corosync lost: " + describe(*change.failure);
+      return with_detail(
+          has_ended(*change.failure) ? "corosync ended" : "connection to corosync lost",
+          *change.failure);
     case ChangeKind::fell_silent:
       return "corosync does not answer: its state counts as unknown";
     case ChangeKind::answers_again:
@@ -223,9 +231,8 @@ const Told* departure_in(const TimelineEntry& entry) {
 // A change of quorum is the most important one for a reader, in both directions.
 int rank(const Told& told) {
   constexpr int above_all = 100;
-  return told.change.kind == ChangeKind::quorum_regained
-             ? above_all
-             : static_cast<int>(weight_of(told.change.kind));
+  return told.change.kind == ChangeKind::quorum_regained ? above_all
+                                                         : static_cast<int>(weight_of(told));
 }
 
 }  // namespace
@@ -234,7 +241,7 @@ const Told& headline(const TimelineEntry& entry) {
   return *std::ranges::max_element(entry.told, {}, rank);
 }
 
-Weight weight_of(const TimelineEntry& entry) { return weight_of(headline(entry).change.kind); }
+Weight weight_of(const TimelineEntry& entry) { return weight_of(headline(entry)); }
 
 std::string in_words(const Told& told) { return phrase(told, std::nullopt, false); }
 

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "base/utf8.h"
+#include "model/incident.h"
 #include "status/change_words.h"
 #include "status/words.h"
 
@@ -14,6 +15,8 @@ namespace corosync_exporter::status {
 using namespace model;
 
 namespace {
+
+constexpr const char* watchdog_claims_it = "; its watchdog says that it reset the machine";
 
 std::string quorum_in_words(const Stamp& stamp) {
   const std::string unsettled =
@@ -29,8 +32,7 @@ void append(std::string& list, const std::string& item) {
   list += (list.empty() ? "" : ", ") + item;
 }
 
-std::string sample_in_words(const Stamp& stamp, const Sample& sample,
-                            const std::map<NodeId, std::string>& names) {
+std::string sample_in_words(const Stamp& stamp, const Sample& sample, const Names& names) {
   std::string text = quorum_in_words(stamp);
   if (sample.members) {
     append(text, counted(*sample.members, "member"));
@@ -71,6 +73,14 @@ std::string event_in_words(const Told& told, const RecordEntry& entry) {
                                                    : words;
 }
 
+// REQUIRES: it is a change or a sample.
+std::string entry_in_words(const RecordEntry& entry, const Names& names) {
+  const auto* const sample = std::get_if<Sample>(&entry.what);
+  return sample != nullptr
+             ? sample_in_words(entry.stamp, *sample, names)
+             : event_in_words(named(std::get<Happened>(entry.what).told, names), entry);
+}
+
 std::string unreadable_in_words(const Unreadable& unreadable) {
   if (unreadable.version) {
     return unreadable.file + " has format version " + std::to_string(*unreadable.version) +
@@ -85,39 +95,47 @@ std::string resets_in_words(const Resets& resets) {
   if (!resets.newest) {
     return "none";
   }
-  return std::to_string(total_of(resets)) + "; the newest after " +
-         rfc3339(resets.newest->last_entry.at) + ", " + quorum_in_words(resets.newest->last_entry);
+  std::string text = std::to_string(total_of(resets));
+  if (resets.incident) {
+    text += "; " + std::to_string(in_a_row(resets)) + " in a row since " +
+            rfc3339(resets.incident->first.last_entry.at);
+  }
+  const Reset& newest = *resets.newest;
+  return text + "; the newest after " + rfc3339(newest.last_entry.at) + ", " +
+         quorum_in_words(newest.last_entry) + (newest.by_watchdog ? watchdog_claims_it : "");
 }
 
 }  // namespace
 
 void Report::take(const RecordEntry& entry) {
+  follow_clock(entry);
   first_ = first_.value_or(entry.stamp.at);
-  last_ = entry.stamp;
-  const Change* const change = change_in(entry);
-  has_clean_end_ = change != nullptr && change->kind == ChangeKind::exporter_stopped;
+  if (!std::holds_alternative<Resets>(entry.what)) {
+    last_ = entry.stamp;
+    has_clean_end_ = is_about(entry, ChangeKind::exporter_stopped);
+  }
   if (std::exchange(follows_gap_, false)) {
     events_.push_back({.at = entry.stamp.at, .words = "entries before this time are missing"});
   }
-  const auto* const found = std::get_if<ResetFound>(&entry.what);
-  if (found != nullptr) {
-    add_samples();
+  const std::uint64_t resets = total_of(replay_.resets());
+  const auto end = replay_.take(entry);
+  if (total_of(replay_.resets()) != resets) {
+    unclaimed_.reset();
   }
-  if (const auto end = replay_.take(entry)) {
-    const std::string quorum =
-        found != nullptr ? "; " + quorum_in_words(found->resets.newest->last_entry) : "";
-    events_.push_back({.at = on_clock(record_clock, end->at), .words = in_words(*end) + quorum});
+  if (end) {
+    add_end(*end);
+  }
+  if (const auto& newest = replay_.resets().newest; unclaimed_ && newest && newest->by_watchdog) {
+    events_[*std::exchange(unclaimed_, std::nullopt)].words += watchdog_claims_it;
   }
   if (const auto* const happened = std::get_if<Happened>(&entry.what)) {
-    const Told& told = happened->told;
-    events_.push_back({.at = entry.stamp.at, .words = event_in_words(told, entry)});
-    for (std::size_t i = 0; i < told.names.size(); ++i) {
-      if (!told.names[i].empty()) {
-        names_[change->links.empty() ? change->nodes[i] : change->links[i].first] = told.names[i];
-      }
-    }
-  } else if (const auto* const sample = std::get_if<Sample>(&entry.what)) {
-    samples_.push_back({.stamp = entry.stamp, .sample = *sample});
+    const Told told = named(happened->told, replay_.names());
+    events_.push_back(
+        {.at = entry.stamp.at,
+         .words = event_in_words(told, entry),
+         .unnamed = lacks_names(told) ? std::make_shared<const RecordEntry>(entry) : nullptr});
+  } else if (std::holds_alternative<Sample>(entry.what)) {
+    samples_.push_back(entry);
     while (std::chrono::abs(entry.stamp.at - samples_.front().stamp.at) > samples_before_reset) {
       samples_.pop_front();
     }
@@ -130,8 +148,43 @@ void Report::take(const RecordEntry& entry) {
 
 void Report::skip() {
   replay_.skip();
+  clock_.skip();
   samples_.clear();
   follows_gap_ = true;
+}
+
+void Report::follow_clock(const RecordEntry& entry) {
+  const BootClock::News news = clock_.take(entry);
+  if (news.are_final) {
+    final_events_ = events_.size();
+    is_first_final_ = first_.has_value();
+  }
+  if (news.correction == Duration::zero()) {
+    return;
+  }
+  for (std::size_t i = final_events_; i < events_.size(); ++i) {
+    events_[i].at = moved(events_[i].at, news.correction);
+  }
+  for (RecordEntry& sample : samples_) {
+    if (sample.boot == entry.boot) {
+      sample.stamp.at = moved(sample.stamp.at, news.correction);
+    }
+  }
+  if (first_ && !is_first_final_) {
+    first_ = moved(*first_, news.correction);
+  }
+}
+
+void Report::add_end(const Told& end) {
+  Event event{.at = on_clock(record_clock, end.at), .words = in_words(end)};
+  const auto& newest = replay_.resets().newest;
+  if (end.change.kind == ChangeKind::host_reset && newest) {
+    add_samples();
+    event.words += "; " + quorum_in_words(newest->last_entry);
+    unclaimed_ = events_.size();
+    final_events_ = events_.size() + 1;  // they belong to the boot before
+  }
+  events_.push_back(std::move(event));
 }
 
 // A run in which corosync never answered knows only the machine.
@@ -146,12 +199,12 @@ void Report::take_setup(const Setup& setup) {
 
 // Each goes before the events that followed it.
 void Report::add_samples() {
-  for (const auto& [stamp, sample] : std::exchange(samples_, {})) {
-    const auto earlier =
-        std::find_if(events_.rbegin(), events_.rend(),
-                     [at = stamp.at](const Event& event) { return event.at <= at; });
+  for (RecordEntry& sample : std::exchange(samples_, {})) {
+    const SystemTime at = sample.stamp.at;
+    const auto earlier = std::find_if(events_.rbegin(), events_.rend(),
+                                      [at](const Event& event) { return event.at <= at; });
     events_.insert(earlier.base(),
-                   {.at = stamp.at, .words = sample_in_words(stamp, sample, names_)});
+                   {.at = at, .unnamed = std::make_shared<const RecordEntry>(std::move(sample))});
   }
 }
 
@@ -202,9 +255,10 @@ std::string Report::text() const {
   for (const std::string& line : head()) {
     text.append("# ").append(node).append(" ").append(printable(line)).append("\n");
   }
-  for (const auto& [at, words] : events_) {
+  for (const auto& [at, words, unnamed] : events_) {
     text.append(rfc3339(at)).append(" ").append(node).append(" ");
-    text.append(printable(words)).append("\n");
+    text.append(printable(unnamed ? entry_in_words(*unnamed, replay_.names()) : words))
+        .append("\n");
   }
   return text;
 }

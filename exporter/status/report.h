@@ -7,14 +7,15 @@
 #pragma once
 
 #include <chrono>
-#include <cstdint>
+#include <cstddef>
 #include <deque>
-#include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "base/time.h"
+#include "model/boot_clock.h"
 #include "model/history.h"
 #include "model/record_entry.h"
 
@@ -37,20 +38,23 @@ class Report {
   struct Event {
     SystemTime at{};
     std::string words{};
-  };
-  struct Sampled {
-    model::Stamp stamp{};
-    model::Sample sample{};
+    // In place of the words, if they need names that only later entries may have.
+    std::shared_ptr<const model::RecordEntry> unnamed{};
   };
 
+  void follow_clock(const model::RecordEntry& entry);
+  void add_end(const model::Told& end);
   void take_setup(const model::Setup& setup);
   void add_samples();
   [[nodiscard]] std::vector<std::string> head() const;
 
   model::Replay replay_;
   std::vector<Event> events_;
-  std::deque<Sampled> samples_;  // the newest
-  std::map<model::NodeId, std::string> names_;
+  model::BootClock clock_;
+  std::size_t final_events_ = 0;  // their times need no correction
+  bool is_first_final_ = false;
+  std::optional<std::size_t> unclaimed_;    // the newest reset, if no watchdog has claimed it
+  std::deque<model::RecordEntry> samples_;  // the newest
   model::Setup setup_;
   std::vector<model::Unreadable> unreadable_;
   std::optional<SystemTime> first_;

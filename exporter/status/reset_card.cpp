@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "model/incident.h"
 #include "status/change_words.h"
 #include "status/elements.h"
 #include "status/words.h"
@@ -27,6 +28,24 @@ std::string quorum_before_reset(const Stamp& last) {
              : "Whether it had quorum is unknown: corosync did not say.";
 }
 
+std::string what_is_known(const Reset& reset) {
+  return quorum_before_reset(reset.last_entry) +
+         (reset.by_watchdog ? " Its watchdog says that it reset the machine." : "");
+}
+
+Html signs_before(const ResetStory& story, Moment now) {
+  Html html;
+  if (!story.before.empty()) {
+    html << "<p>Before that:</p><ul>";
+    for (const Told& told : story.before) {
+      html << "<li>" << time_element(on_clock(record_clock, told.at), now) << "<span>"
+           << in_words(told) << "</span></li>";
+    }
+    html << "</ul>";
+  }
+  return html;
+}
+
 }  // namespace
 
 Html reset_card(const Status& status) {
@@ -36,21 +55,25 @@ Html reset_card(const Status& status) {
       status.now.system - history->resets.newest->detected > reset_shown_for) {
     return Html{} << "<section class='reset card' hidden></section>";
   }
-  const Stamp& last = history->resets.newest->last_entry;
+  const std::uint64_t count = in_a_row(history->resets);
   Html html;
-  html << "<section class='reset card'><h2>Reset</h2><p class='words'>This machine stopped without "
-          "a shutdown after "
-       << time_element(last.at, status.now) << ". " << quorum_before_reset(last) << "</p>";
-  if (!history->before_reset.empty()) {
-    html << "<p>Before that:</p><ul>";
-    for (const Told& told : history->before_reset) {
-      html << "<li>" << time_element(on_clock(record_clock, told.at), status.now) << "<span>"
-           << in_words(told) << "</span></li>";
+  html << "<section class='reset card'><h2>";
+  if (count > 1) {
+    html << count << " resets in a row</h2>";
+  } else {
+    html << "Reset</h2>";
+  }
+  for (const ResetStory& story : history->incident) {
+    if (story.number == 1) {
+      html << "<p class='words'>This machine stopped without a shutdown after ";
+    } else {
+      html << "<p class='again'><b>Reset " << story.number << "</b> came after ";
     }
-    html << "</ul>";
+    html << time_element(story.reset.last_entry.at, status.now) << ". "
+         << what_is_known(story.reset) << "</p>" << signs_before(story, status.now);
   }
   html << "<p>";
-  if (const std::uint64_t total = total_of(history->resets); total > 1) {
+  if (const std::uint64_t total = total_of(history->resets); total > count) {
     html << total << " resets since the record began. ";
   }
   html << "<a class='act' href='api/v1/report'>Report</a> " << what_to_do("CorosyncHostReset")

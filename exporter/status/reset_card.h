@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The card of the status page about the machine's newest reset. It reports what was observed, and
-// names no cause: fencing, a crash of the kernel and a power cut look the same. Pure.
+// The card of the status page about the machine's newest incident, from its first reset on. It
+// reports what was observed, and names no cause unless a watchdog does: fencing, a crash of the
+// kernel and a power cut look the same. Pure.
 #pragma once
 
 #include <chrono>

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "status/change_words.h"
 
@@ -82,18 +83,31 @@ Json storage_object(const Storage& storage) {
   return object;
 }
 
+Json reset_object(const ResetStory& story) {
+  const Stamp& last = story.reset.last_entry;
+  Json object{{"last_entry", value(last.at)},
+              {"detected", value(story.reset.detected)},
+              {"quorum", name_of(last.quorum)}};
+  add(object, "lost_seconds", last.lost_for);
+  add(object, "unsettled_seconds", last.unsettled_for);
+  if (story.reset.by_watchdog) {
+    object["by_watchdog"] = true;
+  }
+  object["in_a_row"] = story.number;
+  object["before"] = list(story.before, [](const Told& told) { return event(told, record_clock); });
+  return object;
+}
+
 void add_history(Json& answer, const History& history) {
   for (const QuorumState state : quorum_states) {
     answer["resets"][std::string{name_of(state)}] = count_of(history.resets, state);
   }
-  if (const auto& newest = history.resets.newest) {
-    Json reset{{"last_entry", value(newest->last_entry.at)},
-               {"detected", value(newest->detected)},
-               {"quorum", name_of(newest->last_entry.quorum)}};
-    add(reset, "lost_seconds", newest->last_entry.lost_for);
-    add(reset, "unsettled_seconds", newest->last_entry.unsettled_for);
-    reset["before"] =
-        list(history.before_reset, [](const Told& told) { return event(told, record_clock); });
+  if (!history.incident.empty()) {
+    Json reset = reset_object(history.incident.back());
+    if (history.incident.size() > 1) {
+      reset["earlier"] =
+          list(std::vector(history.incident.begin(), history.incident.end() - 1), reset_object);
+    }
     answer["last_reset"] = std::move(reset);
   }
   Json earlier = Json::array();

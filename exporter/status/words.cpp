@@ -11,6 +11,7 @@
 #include <string_view>
 #include <utility>
 
+#include "model/connect_block.h"
 #include "model/view.h"
 
 namespace corosync_exporter::status {
@@ -91,33 +92,6 @@ std::string with_quorum(const Status& status) {
                                                        : "");
 }
 
-// Why the exporter is not connected, as far as the failed call shows it.
-std::string why_not_connected(const Failure& failure) {
-  struct Words {
-    std::string_view error;
-    int system_error;  // 0: any
-    std::string_view words;
-  };
-  static constexpr std::array<Words, 8> known{{
-      {"CS_ERR_LIBRARY", ECONNREFUSED, "corosync is not running on this node"},
-      {"CS_ERR_LIBRARY", EMFILE, "the exporter or corosync has no file descriptors left"},
-      {"CS_ERR_TRY_AGAIN", 0, "corosync is not ready yet"},
-      {"CS_ERR_ACCESS", 0, "corosync refuses access to the exporter"},
-      {"CS_ERR_VERSION", 0, "this corosync is too old for the exporter"},
-      {"CS_ERR_NO_SPACE", 0, "/dev/shm is full"},
-      {"CS_ERR_NO_MEMORY", 0, "the exporter is out of memory"},
-      {"CS_ERR_NOT_EXIST", 0, "the exporter cannot see corosync, or has another /dev/shm"},
-  }};
-  for (const Words& one : known) {
-    if (one.error == failure.error &&
-        (one.system_error == 0 || one.system_error == failure.system_error)) {
-      return std::string{one.words};
-    }
-  }
-  return failure.call.ends_with("_dispatch") ? "corosync closed the connection"
-                                             : "the exporter cannot connect to corosync";
-}
-
 // A source that cannot be read. The cause may be the exporter itself, for example if it has no file
 // descriptors left.
 const std::pair<const Source, SourceStatus>* unread(const ClusterState& state) {
@@ -175,6 +149,34 @@ std::string votes_in_words(const Status& status) {
   return counts + ": " +
          (status.verdict == Standing::quorate ? with_quorum(status)
                                               : without_quorum(*status.votes));
+}
+
+std::string why_not_connected(const Failure& failure) {
+  if (is_not_running(failure)) {
+    return "corosync is not running on this node";
+  }
+  struct Words {
+    std::string_view error;
+    int system_error;  // 0: any
+    std::string_view words;
+  };
+  static constexpr std::array<Words, 7> known{{
+      {"CS_ERR_LIBRARY", EMFILE, "the exporter or corosync has no file descriptors left"},
+      {"CS_ERR_TRY_AGAIN", 0, "corosync is not ready yet"},
+      {"CS_ERR_ACCESS", 0, "corosync refuses access to the exporter"},
+      {"CS_ERR_VERSION", 0, "this corosync is too old for the exporter"},
+      {"CS_ERR_NO_SPACE", 0, "/dev/shm is full"},
+      {"CS_ERR_NO_MEMORY", 0, "the exporter is out of memory"},
+      {"CS_ERR_NOT_EXIST", 0, "the exporter cannot see corosync, or has another /dev/shm"},
+  }};
+  for (const Words& one : known) {
+    if (one.error == failure.error &&
+        (one.system_error == 0 || one.system_error == failure.system_error)) {
+      return std::string{one.words};
+    }
+  }
+  return failure.call.ends_with("_dispatch") ? "corosync closed the connection"
+                                             : "the exporter cannot connect to corosync";
 }
 
 bool hangs_while_connecting(const ClusterState& state, SteadyTime now,

@@ -32,6 +32,9 @@ namespace corosync_exporter::status {
 [[nodiscard]] bool hangs_while_connecting(const model::ClusterState& state, SteadyTime now,
                                           std::optional<SteadyTime> waiting_since);
 
+// Why the exporter is not connected, as far as the failed call shows it.
+[[nodiscard]] std::string why_not_connected(const model::Failure& failure);
+
 // Why corosync_up is 0. Both are empty if it is 1.
 struct Outage {
   std::string reason{};  // in an operator's words: a sentence without its full stop

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <iterator>
 #include <utility>
+#include <variant>
 
 #include "model/apply.h"
 #include "watch/change_log.h"
@@ -22,7 +23,13 @@ Chronicle::Chronicle(std::chrono::milliseconds stale_after, Moment begun, const 
 void Chronicle::take(Event event, Moment at) {
   look_for_step(at);
   std::vector<Change> symptoms = symptoms_.observe(event, state_, at.steady);
+  const bool brings_names = std::holds_alternative<ConfigurationRead>(event);
   note(apply(state_, std::move(event), at.steady), at.steady);
+  if (brings_names && timeline_.lacks_names()) {
+    timeline_.revise(
+        [names = names_of(state_)](Told told) { return named(std::move(told), names); });
+    published_timeline_.reset();
+  }
   std::ranges::move(follow_settlement(state_, at.steady), std::back_inserter(symptoms));
   for (const Change& symptom : symptoms) {  // they need not have to do with each other
     note({symptom}, at.steady);

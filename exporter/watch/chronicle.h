@@ -37,12 +37,12 @@ class Chronicle {
   // Notices what no event reports: that corosync has fallen silent, and that the system clock was
   // set.
   void look_at_clocks(Moment now);
+  void look_for_step(Moment now);  // only the latter
 
   void publish();
 
  private:
   void note(const std::vector<model::Change>& changes, SteadyTime now);
-  void look_for_step(Moment now);
   void look_for_silence(SteadyTime now);
 
   const Logger& log_;

@@ -63,6 +63,11 @@ std::optional<Calls::Waiting> Watcher::waiting() const {
   return !reading || (probing && probing->since < reading->since) ? probing : reading;
 }
 
+void Watcher::look_for_step() {
+  chronicle_.look_for_step(current_moment());
+  chronicle_.publish();
+}
+
 void Watcher::connect() {
   collector_.connect();
   call_check_.start(timing_.call_check_interval);

@@ -34,6 +34,9 @@ class Watcher {
   // Begins to connect.
   void start() { connect(); }
 
+  // Notices at once whether the system clock was set, and publishes.
+  void look_for_step();
+
   // The current call to corosync; if there are two, the one that has waited for longer.
   [[nodiscard]] std::optional<Calls::Waiting> waiting() const;
 

@@ -93,6 +93,19 @@ class Machine:
         finally:
             filler.unlink()
 
+    @contextlib.contextmanager
+    def watchdog(self, bootstatus):
+        """The driver of a watchdog is loaded. Its bit 32 says that it has reset the machine."""
+        classes = self._work / 'class'
+        device = classes / 'watchdog' / 'watchdog0'
+        device.mkdir(parents=True, exist_ok=True)
+        (device / 'bootstatus').write_text(f'{bootstatus}\n')
+        self._run('mount', '--bind', classes, '/sys/class')
+        try:
+            yield
+        finally:
+            self._run('umount', '--lazy', '/sys/class')
+
     def _mount(self):
         # Otherwise ext4 syncs by itself every 5 s.
         self._run('mount', '-o', 'loop,commit=600', self._image, self._disk)

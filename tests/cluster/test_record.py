@@ -160,18 +160,28 @@ class BadDiskTest(RecordCase):
         self.assertEqual((sample['members'], sample['votes_present'], sample['votes_required']), (1, 1, 2))
         self.assertEqual([(link['id'], link['up']) for link in sample['links']], [(2, False), (3, False)])
 
-    def test_a_stalled_disk_does_not_delay_the_stop(self):
+    def test_a_stop_on_a_slow_disk_closes_the_port_at_once_and_is_no_reset(self):
         running = self.start_connected()
 
-        def has_ended():
-            # The kernel keeps the one thread that is inside the file system.
-            with open(f'/proc/{running.pid}/stat') as stat:
-                return stat.read().rpartition(')')[2].split()[0] == 'Z'
+        def is_closed():
+            try:
+                running.connect().close()
+            except ConnectionError:
+                return True
+            return False
         with self.machine.stalled():
+            self.lab.stop(1)
+            wait_until(lambda: running.page().value('corosync_exporter_storage_unsynced_seconds') > 0.2,
+                       case.NOTICE_SECONDS, 'a write waits for the disk')
             os.kill(running.pid, signal.SIGTERM)
-            wait_until(has_ended, case.NOTICE_SECONDS, 'the exporter has ended')
-            self.assertRaises(ConnectionRefusedError, running.connect)
+            wait_until(is_closed, case.NOTICE_SECONDS, 'the port is closed')
+            time.sleep(2)
+            self.assertIn('waiting for the disk', running.log())
+        wait_until(lambda: os.waitid(os.P_PID, running.pid, os.WEXITED | os.WNOHANG | os.WNOWAIT), RETRY_SECONDS,
+                   'the exporter has ended')
         running.stop()
+        self.machine.reset(running)
+        self.assertEqual(self.resets_of(self.start()), NO_RESETS)
 
     def test_a_second_exporter_and_a_read_only_disk_are_reported_and_mended(self):
         first = self.start_connected()

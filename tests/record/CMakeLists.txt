@@ -3,6 +3,7 @@ find_package(GTest REQUIRED)
 
 add_unit_tests(record_tests
   SOURCES
+    boot_clock_test.cpp
     damage_test.cpp
     format_test.cpp
     history_test.cpp
@@ -11,6 +12,7 @@ add_unit_tests(record_tests
     sampler_test.cpp
     shown_test.cpp
     symptoms_test.cpp
+    trouble_test.cpp
     writer_test.cpp
   LIBRARIES exposition print_model record status)
 target_include_directories(record_tests PRIVATE ../unit)

@@ -15,6 +15,7 @@
 #include "model/record_entry.h"
 #include "record/directory.h"
 #include "record/format.h"
+#include "status/report.h"
 #include "story.h"
 
 namespace corosync_exporter::model {
@@ -66,7 +67,16 @@ class Script {
                         .place = place});
   }
   Script& tell(ChangeKind kind) { return tell(Change{.kind = kind}); }
-  Script& start() { return tell(ChangeKind::exporter_started); }
+  Script& start(std::optional<Duration> uptime = {}) {
+    tell(ChangeKind::exporter_started).entries_.back().uptime = uptime;
+    return *this;
+  }
+  // Sets the clock.
+  Script& step(Duration size) {
+    return wait(size).tell(
+        {.kind = size < 0s ? ChangeKind::clock_put_back : ChangeKind::clock_put_forward,
+         .lasted = std::chrono::abs(size)});
+  }
   Script& stop() { return tell(ChangeKind::exporter_stopped); }
 
   // Boots again, and finds the reset. Like 327f6bc, it does not store the incident.
@@ -94,6 +104,26 @@ inline Replay replayed(const Script& script) {
     replay.take(entry);
   }
   return replay;
+}
+
+inline std::string report_of(const std::vector<RecordEntry>& entries) {
+  status::Report report;
+  for (const RecordEntry& entry : entries) {
+    report.take(entry);
+  }
+  return report.text();
+}
+
+inline Change not_running() {
+  return {
+      .kind = ChangeKind::connection_failed,
+      .failure = Failure{
+          .call = "cmap_initialize", .error = "CS_ERR_LIBRARY", .detail = "Connection refused"}};
+}
+
+inline Change ended() {
+  return {.kind = ChangeKind::disconnected,
+          .failure = Failure{.call = "quorum_dispatch", .error = "CS_ERR_LIBRARY"}};
 }
 
 // Each kind of entry and each field that version 1 began with. version-1/ holds them as that

@@ -45,6 +45,15 @@ TEST(FormatTest, EachKindIsReadAsItWasWritten) {
             static_cast<std::size_t>(ChangeKind::entries_dropped) + 1 - 2);
 }
 
+TEST(FormatTest, AddedFieldsAreReadAsTheyWereWritten) {
+  Script script;
+  script.start(12500ms).add(model::Setup{.names = {{id(1), "node1"}, {id(7), "node7"}}});
+  const Reset first{
+      .last_entry = {.at = time_after(1s)}, .detected = time_after(2s), .by_watchdog = true};
+  script.add(Resets{.newest = Reset{}, .incident = Incident{.resets = 3, .first = first}});
+  EXPECT_EQ(found_in_text(text_of(script.entries())).entries, script.entries());
+}
+
 TEST(FormatTest, NamesStayInOneLineOfPrintableAscii) {
   const std::string name = "a\n\x1b[2J\x7f\u009b{\"v\":1}\\";
   Script script;

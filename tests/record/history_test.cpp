@@ -92,9 +92,42 @@ TEST(HistoryTest, ACrashLoopAfterAResetLeavesWhatCameBeforeIt) {
   }
   const History history = replayed(script).history();
   EXPECT_EQ(history.earlier.size(), Timeline::most_entries);
-  ASSERT_EQ(history.before_reset.size(), 2);
-  EXPECT_EQ(history.before_reset[0].change.kind, ChangeKind::token_lost);
-  EXPECT_EQ(history.before_reset[1].change.kind, ChangeKind::links_flapped);
+  const std::vector<Told>& before = history.incident.at(0).before;
+  ASSERT_EQ(before.size(), 2);
+  EXPECT_EQ(before[0].change.kind, ChangeKind::token_lost);
+  EXPECT_EQ(before[1].change.kind, ChangeKind::links_flapped);
+}
+
+std::vector<std::string> earlier_warnings(const Script& script) {
+  std::vector<std::string> sentences;
+  const History history = replayed(script).history();
+  for (const auto& entry : history.earlier) {
+    if (status::weight_of(*entry) >= Weight::warning) {
+      sentences.push_back(status::sentence(*entry));
+    }
+  }
+  return sentences;
+}
+
+TEST(HistoryTest, TheEndOfCorosyncIsAWarningUnlessTheMachineWasShutDown) {
+  Script script;
+  script.start().tell(not_running()).tell(ChangeKind::connected).tell(ended()).tell(not_running());
+  EXPECT_THAT(earlier_warnings(Script{script}.stop().boot("b").start()), ::testing::IsEmpty());
+  const auto warns = ::testing::ElementsAre("Corosync ended (quorum_dispatch: CS_ERR_LIBRARY)");
+  EXPECT_THAT(earlier_warnings(Script{script}.stop().start()), warns);
+  EXPECT_THAT(earlier_warnings(Script{script}.wait(5min).stop().boot("b").start()), warns);
+}
+
+TEST(HistoryTest, NodesGetTheirNamesFromLaterEntries) {
+  Script script;
+  script.start().tell({.kind = ChangeKind::nodes_joined, .nodes = ids({2, 3, 4})}, {"", "", ""});
+  script.add(Sample{.links = {{.node = id(2)}}});
+  script.add(model::Setup{.names = {{id(2), "node2"}}}).reset("b");
+  script.tell({.kind = ChangeKind::nodes_left, .nodes = ids({3})}, {"node3"});
+  const std::string joined = "node2, node3 and node 4 joined";
+  EXPECT_THAT(earlier_sentences(script), ::testing::Contains(joined));
+  EXPECT_THAT(report_of(script.entries()), ::testing::HasSubstr(joined));
+  EXPECT_THAT(report_of(script.entries()), ::testing::HasSubstr("link 0 to node2 down"));
 }
 
 TEST(HistoryTest, TotalsOfADamagedRecordDoNotOverflow) {

@@ -150,6 +150,22 @@ TEST_F(RecorderTest, AnIncidentOutlivesItsFiles) {
   EXPECT_EQ(in_a_row(synced(*started("e")).history->resets), 4);
 }
 
+TEST_F(RecorderTest, AStepOfTheClockCorrectsTheResetAtOnceAndOutlivesItsFile) {
+  started("a")->add(loss);
+  auto recorder = started("b");
+  const SystemTime found = synced(*recorder).history->resets.newest.value().detected;
+  recorder->add(
+      {entry_of({.kind = ChangeKind::clock_put_forward, .lasted = 1h}, {.at = found + 1h})});
+  EXPECT_EQ(recorder->storage({}).history->resets.newest.value().detected, found + 1h);
+  for (int i = 0; i < 2; ++i) {
+    synced(*recorder);
+    recorder->add(std::vector<RecordEntry>(Backlog::most_entries, loss[0]));
+  }
+  recorder.reset();
+  std::filesystem::remove(path / "record-00000002-after-reset.jsonl");
+  EXPECT_EQ(synced(*started("b")).history->resets.newest.value().detected, found + 1h);
+}
+
 TEST_F(RecorderTest, ASecondExporterWaitsForTheFirst) {
   auto one = started("a");
   synced(*one);

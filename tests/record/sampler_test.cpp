@@ -83,7 +83,8 @@ TEST(SetupTest, KeepsWhatItKnewWhileCorosyncIsDown) {
                                  .nodes = 3,
                                  .token_timeout = 1650ms,
                                  .consensus_timeout = 1980ms,
-                                 .links = {{0, "10.0.0.1"}, {1, "2001:db8::1"}}}));
+                                 .links = {{0, "10.0.0.1"}, {1, "2001:db8::1"}},
+                                 .names = {{id(1), "node1"}, {id(2), "node2"}, {id(3), "node3"}}}));
   EXPECT_EQ(updated(setup, story.disconnect().state(), story.now().steady), setup);
 }
 

@@ -37,8 +37,10 @@ Storage failing_storage() {
   std::ranges::copy(entries_of_version_1(), std::back_inserter(entries));
   Storage storage = storage_with(entries);
   History history = *storage.history;
-  history.resets.newest.value().last_entry.unsettled_for = 4s;
-  history.resets.newest.value().by_watchdog = true;
+  Reset& reset = history.incident.at(0).reset;
+  reset.last_entry.unsettled_for = 4s;
+  reset.by_watchdog = true;
+  history.resets.newest = reset;
   storage.history = std::make_shared<const History>(history);
   storage.up = false;
   storage.problem = "cannot write /var/lib/record-00000002.jsonl: Read-only file system";
@@ -62,14 +64,6 @@ std::string metrics_with(const Storage& storage) {
       {.clock = story.now().system, .storage = storage}, "");
 }
 
-std::string report_of(const std::vector<RecordEntry>& entries) {
-  status::Report report;
-  for (const RecordEntry& entry : entries) {
-    report.take(entry);
-  }
-  return report.text();
-}
-
 TEST(ShownTest, TheReportHasTheSameBytes) {
   expect_golden(report_of(entries_of_version_1()), "after_reset.txt");
 }
@@ -85,6 +79,29 @@ TEST(ShownTest, TheMetricsHaveTheSameBytes) {
 
 TEST(ShownTest, TheCardHasTheSameBytes) {
   expect_golden(reset_card(status_with(failing_storage())).markup() + "\n", "after_reset.html");
+}
+
+// A node is cut off and reset. It returns before its fencing is complete, so its corosync ends, and
+// it is reset again and again. The driver of its watchdog is loaded after the exporter's start.
+std::vector<RecordEntry> fenced_in_a_loop() {
+  Script script;
+  script.start().add(model::Setup{.node_id = id(1), .node = "node1"});
+  script.tell({.kind = ChangeKind::nodes_left, .nodes = ids({2, 3})}, {"node2", "node3"});
+  script.quorum(QuorumState::lost).tell(ChangeKind::quorum_lost).wait(20s).add(Sample{});
+  for (const char* const boot : {"b", "c", "d", "e"}) {
+    Resets claimed = script.reset(boot).resets();
+    claimed.newest.value().by_watchdog = true;
+    script.tell(not_running()).add(claimed).quorum(QuorumState::held).tell(ChangeKind::connected);
+    script.quorum(QuorumState::unknown).tell(ended()).tell(not_running());
+  }
+  return script.reset("f").entries();
+}
+
+TEST(ShownTest, ALoopOfResetsIsShownFromItsFirst) {
+  const status::Status shown = status_with(storage_with(fenced_in_a_loop()));
+  expect_golden(reset_card(shown).markup() + "\n", "resets_in_a_row.html");
+  expect_golden(status_json(shown, "1.2.3", "abc1234"), "resets_in_a_row.json");
+  expect_golden(report_of(fenced_in_a_loop()), "resets_in_a_row.txt");
 }
 
 TEST(ShownTest, AllThreeCountersExistFromTheStartButNotBeforeTheRecordIsRead) {

@@ -252,7 +252,7 @@ TEST_F(SymptomsTest, ClearedCountersAndANewConnectionAreNoEvents) {
   counters = before;
   connect();
   EXPECT_THAT(sentences(),
-              ElementsAre(::testing::StartsWith("Connection to"), "Connected to corosync"));
+              ElementsAre(::testing::StartsWith("Corosync ended"), "Connected to corosync"));
 }
 
 }  // namespace

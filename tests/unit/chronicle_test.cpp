@@ -68,6 +68,16 @@ TEST_F(ChronicleTest, LogsEachChangeWithTheStateAfterIt) {
   EXPECT_NE(log.find("nodes joined\" nodes=3 members=3"), std::string::npos) << log;
 }
 
+TEST_F(ChronicleTest, ANodeThatJoinedBeforeItsNameWasReadGetsIt) {
+  sync();
+  take(NodeListNotified{.ring = ring(1, 12), .members = ids({1, 2, 3, 4}), .joined = ids({4})});
+  chronicle_.publish();
+  take(ConfigurationRead{.nodes = {{id(4), {.name = "node4"}}}});
+  chronicle_.publish();
+  EXPECT_EQ(published_[0].timeline->entries().back()->told[0].names.at(0), "");
+  EXPECT_EQ(published_[1].timeline->entries().back()->told[0].names.at(0), "node4");
+}
+
 TEST_F(ChronicleTest, EachPublishedSnapshotHasItsOwnGeneration) {
   chronicle_.publish();
   chronicle_.publish();
