@@ -38,7 +38,11 @@ std::optional<Duration> quorum_overdue(const ClusterState& state, SteadyTime now
   if (!is_known || !state.quorum_due_at || now <= *state.quorum_due_at) {
     return std::nullopt;
   }
-  return now - *state.quorum_due_at;
+  // After a start, the value skips what an alert takes for a brief loss. Otherwise it would
+  // interrupt the alert of a cluster that has been without quorum all along.
+  const bool has_started = state.present && !state.present->has_lost_quorum;
+  const Duration overdue = now - *state.quorum_due_at;
+  return has_started && overdue <= brief_loss ? std::nullopt : std::optional{overdue};
 }
 
 }  // namespace corosync_exporter::model

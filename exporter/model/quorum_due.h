@@ -21,6 +21,7 @@ namespace corosync_exporter::model {
 
 inline constexpr std::chrono::seconds due_after_start{90};
 inline constexpr std::chrono::seconds due_after_end{10};
+inline constexpr std::chrono::seconds brief_loss{6};
 
 // These keep ClusterState::quorum_due_at. Call them with the state before the event.
 [[nodiscard]] std::optional<SteadyTime> due_after_verdict(const ClusterState& before, bool quorate,

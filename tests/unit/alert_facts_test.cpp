@@ -62,7 +62,8 @@ TEST(QuorumOverdueTest, CountsFromALoss) {
 TEST(QuorumOverdueTest, AStartHasNinetySeconds) {
   Story story = started_with(ids({1}));
   EXPECT_EQ(overdue(pass(story, 89s)), absent);
-  EXPECT_EQ(overdue(pass(story, 4s)), 3);
+  EXPECT_EQ(overdue(pass(story, 4s)), absent);  // 3 would end the alert of the cluster
+  EXPECT_EQ(overdue(pass(story, 4s)), 7);
 }
 
 TEST(QuorumOverdueTest, GoesOnIfCorosyncEndsWithoutQuorum) {
