@@ -57,14 +57,20 @@ inhibit_rules:
       - alertname=~"CorosyncQuorumLost|CorosyncQuorumLostBriefly|CorosyncQuorumAtRisk|CorosyncMemberMissing|CorosyncMembershipFlapping|CorosyncLinkDown|CorosyncLastLink|CorosyncLinkFlapping|CorosyncTokenLosses"
     equal: [job, cluster]
 
+  # Nodes without quorum may fence themselves, and their exporters with them.
+  - source_matchers: ['alertname="CorosyncClusterQuorumLost"', 'cluster!=""']
+    target_matchers: ['alertname="CorosyncExporterDown"', 'severity="critical"']
+    equal: [job, cluster]
+
   # Each part of a split cluster reports the nodes of the other part as missing.
   - source_matchers: ['alertname="CorosyncSplitBrain"', 'cluster!=""']
     target_matchers:
       - alertname=~"CorosyncQuorumAtRisk|CorosyncMemberMissing|CorosyncLinkDown|CorosyncLastLink|CorosyncExpectedVotesDiffer|CorosyncConfigVersionsDiffer|CorosyncConfigsDiffer"
     equal: [job, cluster]
 
+  # A further reset of a machine has the label `resets`, and is notified.
   - source_matchers: ['alertname="CorosyncClusterReset"', 'cluster!=""']
-    target_matchers: ['alertname="CorosyncHostReset"']
+    target_matchers: ['alertname="CorosyncHostReset"', 'resets=""']
     equal: [job, cluster]
 
   # During a sync, the exporters leave corosync alone, so their readings get old.

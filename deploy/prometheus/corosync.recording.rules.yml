@@ -1,186 +1,223 @@
 # SPDX-License-Identifier: Apache-2.0
-# Names of clusters and nodes, and a summary of each cluster. corosync.alerts.rules.yml needs this
-# file.
+# Names of clusters and nodes, and a summary of each cluster. corosync.alerts.rules.yml needs this file.
 #
-# The rules need only the labels job and instance. They take the label `cluster` from the targets if
-# you set it there, otherwise from cluster_name in corosync.conf. Set it if two clusters in one job
-# have the same name; some installers name every cluster `hacluster`. Then reload Prometheus: if you
-# restart it, the old labels remain beside the new ones for five minutes, and all rules fail. Do not
-# set the labels node, node_id or link on targets: the exporter sets them itself.
+# The rules need only the labels job and instance. They take the label `cluster` from the targets if you set it
+# there, otherwise from cluster_name in corosync.conf. README.md says when to set it.
 groups:
+  # If the labels of a target change while Prometheus restarts, its old series remain for five minutes. So
+  # `topk … timestamp` picks the newest. If two series of a target both go on, it is listed twice, and is left out.
   - name: corosync-names
     rules:
-      # {job, instance, cluster}: one series for each exporter that answers. If an exporter has not
-      # read the cluster's name since its start, the name that it reported before remains. If there
-      # is none, its series has no label `cluster`. So a join with this series loses nothing. An
-      # exporter that Prometheus has twice, with different labels, is left out: it would make all
-      # rules fail, for every cluster (CorosyncTargetListedTwice).
+      # {job, instance, cluster}: one series for each exporter that answers.
       - record: instance:corosync_cluster:info
         expr: |
-          (
-            group by (job, instance, cluster) (
-              corosync_cluster_info{job!="", cluster!=""}
-              or
-              label_replace(corosync_cluster_info{job!="", cluster=""}, "cluster", "$1", "cluster_name", "(.*)")
+          group by (job, instance, cluster) (
+            topk by (job, instance) (
+              1,
+              timestamp(corosync_up{job!="", cluster!=""})
+              or label_join(timestamp(corosync_local_node_info{job!="", cluster=""}), "cluster", "", "cluster_name")
+              or label_join(timestamp(corosync_cluster_info{job!="", cluster=""}), "cluster", "", "cluster_name")
+              or on (job, instance) (timestamp(instance:corosync_node:info) and on (job, instance) corosync_up)
+              or on (job, instance) corosync_up{job!=""}
             )
-            or on (job, instance)
-            (
-              group by (job, instance, cluster) (instance:corosync_node:info{cluster!=""})
-              and on (job, instance) corosync_up
-            )
-            or on (job, instance)
-            group by (job, instance, cluster) (corosync_up{job!=""})
           )
-          unless on (job, instance) count by (job, instance) (corosync_up) > 1
+          unless on (job, instance)
+          count by (job, instance) (count_over_time(corosync_up[75s]) and corosync_up offset 2m) > 1
 
-      # {job, instance, cluster, node_id, node}: the same, with the node on which the exporter runs.
-      # The labels remain while the exporter is down, and until it has reached corosync after its
-      # start: the rule reads its own last result, or that of the last day if Prometheus was down.
+      # {job, instance, cluster, node_id, node}: the same, with the node on which the exporter runs. The series
+      # remains while the exporter is down: the rule reads its own last result, or an older one if Prometheus
+      # was down, too.
       - record: instance:corosync_node:info
         expr: |
-          (
-            (
-              group by (job, instance, node_id, node) (corosync_node_joins_total)
-              and on (job, instance, node_id)
-              count_values by (job, instance) ("node_id", corosync_local_node_id)
-            )
-            * on (job, instance) group_left (cluster) instance:corosync_cluster:info
-            or on (job, instance)
-            (instance:corosync_node:info{node_id!=""} and on (job, instance) up)
-            or on (job, instance)
-            (
+          group by (job, instance, cluster, node_id, node) (
+            topk by (job, instance) (
+              1,
+              timestamp(instance:corosync_cluster:info)
+              * on (job, instance) group_left (node_id, node)
               topk by (job, instance) (
-                1, max_over_time((instance:corosync_node:info{node_id!=""} * time())[1d:5m])
-              ) * 0 + 1
+                1,
+                timestamp(corosync_local_node_info)
+                or on (job, instance) # an older exporter
+                corosync_node_joins_total
+                and on (job, instance, node_id) count_values by (job, instance) ("node_id", corosync_local_node_id)
+              )
+              or on (job, instance)
+              (
+                timestamp(instance:corosync_node:info{node_id!=""})
+                or timestamp(instance:corosync_node:info{node_id!=""} offset 10m)
+                or timestamp(instance:corosync_node:info{node_id!=""} offset 1h)
+                or timestamp(instance:corosync_node:info{node_id!=""} offset 1d)
+              )
               and on (job, instance) up
+              or on (job, instance) timestamp(instance:corosync_cluster:info)
+              or on (job, instance) (timestamp(instance:corosync_node:info) and on (job, instance) up == 0)
             )
-            or on (job, instance)
-            instance:corosync_cluster:info
-            or on (job, instance)
-            (instance:corosync_node:info and on (job, instance) up == 0)
           )
-          unless on (job, instance) count by (job, instance) (corosync_up) > 1
+          unless on (job, instance)
+          count by (job, instance) (count_over_time(corosync_up[75s]) and corosync_up offset 2m) > 1
 
-      # Prometheus's `up` of the exporters, with the labels above. A target counts as an exporter if
-      # it has answered as one before, or if the name of its job contains `corosync`. So a target
-      # that has never answered, in a job with another name, is not noticed.
+      # Prometheus's `up` of the exporters, with these names. A target counts as an exporter if it has answered as
+      # one, or if the name of its job contains `corosync`.
       - record: instance:corosync_exporter:up
         expr: |
           (
-            up{job=~".*corosync.*"}
-            or
-            up and on (job, instance) instance:corosync_node:info
+            (up{job=~".*corosync.*"} or up and on (job, instance) instance:corosync_node:info)
+            and topk by (job, instance) (1, timestamp(up))
+            unless on (job, instance) count by (job, instance) (count_over_time(up[75s]) and up offset 2m) > 1
           )
           * on (job, instance) group_left (cluster, node_id, node)
-          (
-            (
-              instance:corosync_node:info
-              unless on (job, instance)
-              (up{cluster!=""} unless on (job, instance, cluster) instance:corosync_node:info)
-              or on (job, instance)
-              group by (job, instance, cluster) (up)
+          group by (job, instance, cluster, node_id, node) (
+            topk by (job, instance) (
+              1,
+              timestamp(instance:corosync_node:info)
+              unless on (job, instance) (up{cluster!=""} unless on (job, instance, cluster) instance:corosync_node:info)
+              or on (job, instance) timestamp(up)
             )
-            unless on (job, instance) count by (job, instance) (up) > 1
           )
 
-  # Fourteen series for each cluster, whatever its number of nodes: for overviews, federation and
-  # remote_write.
+  # The series `cluster:…`, fifteen for each cluster of any size: for overviews, federation and remote_write.
+  # cluster:corosync_outage:seconds is among the alerts.
   - name: corosync-clusters
     rules:
       - record: cluster:corosync_exporter:count
-        expr: count by (job, cluster) (instance:corosync_exporter:up)
+        expr: count by (job, cluster) (max by (job, cluster, instance) (instance:corosync_exporter:up))
 
       - record: cluster:corosync_exporter_up:sum
-        expr: sum by (job, cluster) (instance:corosync_exporter:up)
+        expr: sum by (job, cluster) (max by (job, cluster, instance) (instance:corosync_exporter:up))
 
       # The number of nodes whose exporter answers, and how many of them have a working corosync.
       - record: cluster:corosync_up:count
-        expr: |
-          count by (job, cluster) (
-            corosync_up * on (job, instance) group_left (cluster) instance:corosync_cluster:info
-          )
+        expr: count by (job, cluster) (instance:corosync_cluster:info)
 
       - record: cluster:corosync_up:sum
         expr: |
           sum by (job, cluster) (
-            corosync_up * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+            instance:corosync_cluster:info * on (job, instance) group_left max by (job, instance) (corosync_up)
           )
 
-      # Nodes that are configured or members, with or without an exporter. The rule uses this
-      # counter because it remains while corosync is down, except for nodes that were removed from
-      # the configuration. If no exporter has reached corosync since its start, the last result
-      # remains.
+      # Nodes that are configured or members. If no exporter knows them, the last result remains.
       - record: cluster:corosync_nodes:count
         expr: |
-          count by (job, cluster) (
-            group by (job, cluster, node_id) (
-              corosync_node_joins_total
-              * on (job, instance) group_left (cluster) instance:corosync_cluster:info
-            )
+          max by (job, cluster) (
+            instance:corosync_cluster:info * on (job, instance) group_left ()
+            (max by (job, instance) (corosync_nodes) or count by (job, instance) (corosync_node_joins_total))
           )
-          or
-          (cluster:corosync_nodes:count and on (job, cluster) cluster:corosync_exporter:count)
+          or (cluster:corosync_nodes:count and cluster:corosync_exporter:count)
 
       - record: cluster:corosync_members:max
         expr: |
           max by (job, cluster) (
-            corosync_members * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+            instance:corosync_cluster:info * on (job, instance) group_left max by (job, instance) (corosync_members)
           )
 
       # `max` is 1 while any node has quorum, `min` only while all nodes that report quorum have it.
       - record: cluster:corosync_quorate:max
         expr: |
           max by (job, cluster) (
-            corosync_quorate * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+            instance:corosync_cluster:info * on (job, instance) group_left max by (job, instance) (corosync_quorate)
           )
 
       - record: cluster:corosync_quorate:min
         expr: |
           min by (job, cluster) (
-            corosync_quorate * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+            instance:corosync_cluster:info * on (job, instance) group_left min by (job, instance) (corosync_quorate)
           )
 
       # Votes to spare, as the nodes with quorum see them.
       - record: cluster:corosync_votequorum_margin_votes:min
         expr: |
           min by (job, cluster) (
-            (corosync_votequorum_margin_votes and on (job, instance) corosync_quorate == 1)
-            * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+            instance:corosync_cluster:info * on (job, instance) group_left
+            min by (job, instance) (corosync_votequorum_margin_votes and corosync_quorate == 1)
           )
 
       # The highest value of any node.
       - record: cluster:corosync_quorum_losses:increase1h
         expr: |
           max by (job, cluster) (
-            (increase(corosync_quorum_losses_total[1h]) and on (job, instance, cluster) corosync_up)
-            * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+            instance:corosync_cluster:info * on (job, instance) group_left
+            max by (job, instance) (increase(corosync_quorum_losses_total[1h]))
           )
 
       - record: cluster:corosync_quorum_lost_seconds:increase1h
         expr: |
           max by (job, cluster) (
-            (increase(corosync_quorum_lost_seconds_total[1h]) and on (job, instance, cluster) corosync_up)
-            * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+            instance:corosync_cluster:info * on (job, instance) group_left
+            max by (job, instance) (increase(corosync_quorum_lost_seconds_total[1h]))
           )
 
       # Each end of a link counts.
       - record: cluster:corosync_links_down:sum
         expr: |
           sum by (job, cluster) (
-            (corosync_link_enabled - corosync_link_connected)
-            * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+            instance:corosync_cluster:info * on (job, instance) group_left ()
+            (sum by (job, instance) (corosync_link_enabled) - sum by (job, instance) (corosync_link_connected))
           )
 
       - record: cluster:corosync_link_latency_seconds:max
         expr: |
           max by (job, cluster) (
-            corosync_link_latency_seconds
-            * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+            instance:corosync_cluster:info * on (job, instance) group_left
+            max by (job, instance) (corosync_link_latency_seconds)
           )
 
       - record: cluster:corosync_totem_retransmits:rate5m
         expr: |
           sum by (job, cluster) (
-            (rate(corosync_totem_retransmits_total[5m]) and on (job, instance, cluster) corosync_up)
-            * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+            instance:corosync_cluster:info * on (job, instance) group_left
+            max by (job, instance) (rate(corosync_totem_retransmits_total[5m]))
           )
+
+  # No alert and no dashboard reads these. They are for your own queries.
+  - name: corosync-nodes
+    rules:
+      - record: instance:corosync_quorum_loss:seconds
+        expr: |
+          topk by (job, instance) (1, corosync_quorum_overdue_seconds and corosync_quorate)
+          * on (job, instance) group_left (cluster, node_id, node) topk by (job, instance) (1, instance:corosync_node:info)
+
+      - record: instance:corosync_down:proven
+        expr: |
+          (corosync_up == 0 and corosync_down_seconds > 15)
+          * on (job, instance) group_left (cluster, node_id, node) instance:corosync_node:info
+
+      # Whether each node has quorum, or had it within two minutes if its exporter does not answer.
+      - record: instance:corosync_quorate:known
+        expr: |
+          max by (job, instance) (last_over_time(corosync_quorate[2m]) unless corosync_up == 0)
+          * on (job, instance) group_left (cluster) topk by (job, instance) (1, instance:corosync_node:info)
+
+      # Losses that are over, and were too short for a critical alert.
+      - record: instance:corosync_quorum_losses:recent
+        expr: |
+          (
+            corosync_quorum_losses_total > 0 and corosync_quorate == 1
+            and corosync_exporter_time_seconds - corosync_quorum_last_change_timestamp_seconds < 10 * 60
+            unless max_over_time(corosync_quorum_overdue_seconds[15m]) > 30
+          )
+          * on (job, instance) group_left (cluster, node_id, node) instance:corosync_node:info
+          unless on (job, cluster) max_over_time(cluster:corosync_outage:seconds[15m]) > 5
+
+      # Nodes that have quorum while another node with quorum misses them: the time of the sample, and the age of
+      # their ring.
+      - record: instance:corosync_quorate_and_missed:timestamp_seconds
+        expr: |
+          (timestamp(corosync_quorate) and corosync_quorate == 1 and on (job, instance) corosync_node_missing_seconds)
+          * on (job, instance) group_left (cluster, node_id, node) instance:corosync_node:info
+          and on (job, cluster, node_id, node)
+          corosync_node_missing_seconds * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+
+      - record: instance:corosync_quorate_and_missed:ring_age_seconds
+        expr: |
+          (corosync_exporter_time_seconds - corosync_membership_last_change_timestamp_seconds)
+          * on (job, instance) group_left (cluster, node_id, node)
+          sgn(instance:corosync_quorate_and_missed:timestamp_seconds)
+
+      # The rings that totem has formed, minus those that corosync has announced.
+      - record: instance:corosync_unannounced_rings:count
+        expr: |
+          max by (job, instance) (corosync_totem_phase_entries_total{phase="operational"})
+          - max by (job, instance) (corosync_membership_changes_total)
+
+      - record: instance:corosync_members:outdated
+        expr: group by (job, instance) (corosync_membership_unsettled_seconds > 15)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# Example for a central Prometheus: it collects fourteen series for each cluster, and the firing
+# Example for a central Prometheus: it collects fifteen series for each cluster, and the firing
 # alerts. The Prometheus servers that scrape the nodes evaluate the alerts and send them to
 # Alertmanager. Do not load the rules in this one, too: they would mix clusters of different sites.
 #

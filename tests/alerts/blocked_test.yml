@@ -5,8 +5,8 @@ rule_files:
   - ../../deploy/prometheus/corosync.alerts.rules.yml
 evaluation_interval: 1m
 group_eval_order:
-  [corosync-names, corosync-clusters, corosync-exporter, corosync-quorum, corosync-membership,
-   corosync-links, corosync-totem]
+  [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
 
 tests:
   - name: corosync has no descriptors left on all nodes
@@ -15,15 +15,15 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x2 0x20}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x2 stale}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="a:1", cluster="east", source="cmap"}', values: 2x2 40+60x20}
-      - {series: 'corosync_exporter_connect_errors_total{job="corosync", instance="a:1", cluster="east", call="quorum_model_initialize", error="CS_ERR_LIBRARY"}', values: _x3 1+2x20}
       - {series: 'corosync_exporter_connect_blocked{job="corosync", instance="a:1", cluster="east", reason="descriptors"}', values: _x3 1x20}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x2 0x20}
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x2 stale}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="b:1", cluster="east", source="cmap"}', values: 2x2 40+60x20}
-      - {series: 'corosync_exporter_connect_errors_total{job="corosync", instance="b:1", cluster="east", call="quorum_model_initialize", error="CS_ERR_LIBRARY"}', values: _x3 1+2x20}
       - {series: 'corosync_exporter_connect_blocked{job="corosync", instance="b:1", cluster="east", reason="descriptors"}', values: _x3 1x20}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x23}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x23}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: 2x23}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x2 stale}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 2x23}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x2 stale}
     promql_expr_test:
       - expr: group by (alertname) (last_over_time(ALERTS{alertstate="firing"}[12m]))
         eval_time: 12m
@@ -35,31 +35,37 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x2 0x20}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x2 stale}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="a:1", cluster="east", source="cmap"}', values: 2x2 40+60x20}
-      - {series: 'corosync_exporter_connect_errors_total{job="corosync", instance="a:1", cluster="east", call="quorum_model_initialize", error="CS_ERR_LIBRARY"}', values: _x3 1+2x20}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x2 0x20}
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x2 stale}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="b:1", cluster="east", source="cmap"}', values: 2x2 40+60x20}
-      - {series: 'corosync_exporter_connect_errors_total{job="corosync", instance="b:1", cluster="east", call="quorum_model_initialize", error="CS_ERR_LIBRARY"}', values: _x3 1+2x20}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x23}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x23}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x23}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: 2x23}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x2 38+60x20}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x2 28+60x20}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x23}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 2x23}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x2 38+60x20}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x2 28+60x20}
     promql_expr_test:
       - expr: group by (alertname) (last_over_time(ALERTS{alertstate="firing"}[12m]))
         eval_time: 12m
         exp_samples: [{labels: '{alertname="CorosyncClusterQuorumLost"}', value: 1}, {labels: '{alertname="CorosyncDown"}', value: 1}]
 
-  - name: /dev/shm is full on all nodes, whose exporters have only the counter
+  - name: /dev/shm is full on all nodes
     interval: 1m
     input_series:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x2 0x20}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x2 stale}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="a:1", cluster="east", source="cmap"}', values: 2x2 40+60x20}
-      - {series: 'corosync_exporter_connect_errors_total{job="corosync", instance="a:1", cluster="east", call="quorum_model_initialize", error="CS_ERR_NO_SPACE"}', values: _x3 1+2x20}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x2 0x20}
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x2 stale}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="b:1", cluster="east", source="cmap"}', values: 2x2 40+60x20}
-      - {series: 'corosync_exporter_connect_errors_total{job="corosync", instance="b:1", cluster="east", call="quorum_model_initialize", error="CS_ERR_NO_SPACE"}', values: _x3 1+2x20}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x23}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x23}
+      - {series: 'corosync_exporter_connect_blocked{job="corosync", instance="b:1", cluster="east", reason="shm_full"}', values: _x3 1x20}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: 2x23}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x2 stale}
+      - {series: 'corosync_exporter_connect_blocked{job="corosync", instance="a:1", cluster="east", reason="shm_full"}', values: _x3 1x20}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 2x23}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x2 stale}
     promql_expr_test:
       - expr: group by (alertname) (last_over_time(ALERTS{alertstate="firing"}[12m]))
         eval_time: 12m
@@ -89,30 +95,30 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, reason: access}
             exp_annotations:
               summary: The exporter cannot read some values from corosync, so alerts on them cannot fire.
-              description: Corosync refuses the exporter on a:1. Its log says why.
+              description: "Corosync refuses the exporter on a:1. Its log says what to do."
               runbook_url: http://a:1/runbook#corosyncreadingfails
           - exp_labels: {severity: warning, job: corosync, instance: "b:1", cluster: east, reason: shm_full}
             exp_annotations:
               summary: The exporter cannot read some values from corosync, so alerts on them cannot fire.
-              description: /dev/shm is full on b:1, so the exporter cannot connect to corosync. Its log says why.
+              description: "/dev/shm is full on b:1, so the exporter cannot connect to corosync. Its log says what to do."
               runbook_url: http://b:1/runbook#corosyncreadingfails
           - exp_labels: {severity: warning, job: corosync, instance: "c:1", cluster: east, reason: shm_not_shared}
             exp_annotations:
               summary: The exporter cannot read some values from corosync, so alerts on them cannot fire.
-              description: The exporter on c:1 has another /dev/shm than corosync. Its log says why.
+              description: "The exporter on c:1 has another /dev/shm than corosync. Its log says what to do."
               runbook_url: http://c:1/runbook#corosyncreadingfails
           - exp_labels: {severity: warning, job: corosync, instance: "d:1", cluster: east, reason: memory}
             exp_annotations:
               summary: The exporter cannot read some values from corosync, so alerts on them cannot fire.
-              description: The exporter on d:1 lacks the memory to connect to corosync. Its log says why.
+              description: "The exporter on d:1 lacks the memory to connect to corosync. Its log says what to do."
               runbook_url: http://d:1/runbook#corosyncreadingfails
           - exp_labels: {severity: warning, job: corosync, instance: "e:1", cluster: east, reason: descriptors}
             exp_annotations:
               summary: The exporter cannot read some values from corosync, so alerts on them cannot fire.
-              description: The exporter on e:1 or its corosync has no file descriptors left. Its log says why.
+              description: "The exporter on e:1 or its corosync has no file descriptors left. Its log says what to do."
               runbook_url: http://e:1/runbook#corosyncreadingfails
           - exp_labels: {severity: warning, job: corosync, instance: "f:1", cluster: east, reason: version}
             exp_annotations:
               summary: The exporter cannot read some values from corosync, so alerts on them cannot fire.
-              description: Corosync on f:1 is too old for the exporter. Its log says why.
+              description: "Corosync on f:1 is too old for the exporter. Its log says what to do."
               runbook_url: http://f:1/runbook#corosyncreadingfails

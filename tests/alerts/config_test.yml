@@ -5,8 +5,8 @@ rule_files:
   - ../../deploy/prometheus/corosync.alerts.rules.yml
 evaluation_interval: 1m
 group_eval_order:
-  [corosync-names, corosync-clusters, corosync-exporter, corosync-quorum, corosync-membership,
-   corosync-links, corosync-totem]
+  [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
 
 tests:
   - name: both nodes have one warning, b has a second one, and both restart corosync at 15:00
@@ -26,13 +26,11 @@ tests:
           - exp_labels: {severity: warning, job: corosync, cluster: east, check: qnetd_on_a_node}
             exp_annotations:
               summary: The configuration of corosync works now, but may fail at the next restart or fault.
-              description: The check qnetd_on_a_node finds a problem in cluster east. The status page says what to change.
-              runbook_url: http://a:1/runbook#corosyncconfigunsafe
+              description: "The check qnetd_on_a_node finds a problem in cluster east. The status page of each node says what to change."
           - exp_labels: {severity: warning, job: corosync, cluster: east, check: will_not_start}
             exp_annotations:
               summary: The configuration of corosync works now, but may fail at the next restart or fault.
-              description: The check will_not_start finds a problem in cluster east. The status page says what to change.
-              runbook_url: http://a:1/runbook#corosyncconfigunsafe
+              description: "The check will_not_start finds a problem in cluster east. The status page of each node says what to change."
       - {<<: *unsafe, eval_time: 17m}
       - {alertname: CorosyncConfigUnsafe, eval_time: 27m}
 

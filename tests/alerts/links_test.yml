@@ -5,8 +5,8 @@ rule_files:
   - ../../deploy/prometheus/corosync.alerts.rules.yml
 evaluation_interval: 15s
 group_eval_order:
-  [corosync-names, corosync-clusters, corosync-exporter, corosync-quorum, corosync-membership,
-   corosync-links, corosync-totem]
+  [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
 
 tests:
   # One of two links to node2 is down. node3 is not a member, so its links do not count.
@@ -33,7 +33,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, node_id: "2", node: node2, link: "0"}
             exp_annotations:
               summary: A link between two members is down.
-              description: "a:1 of cluster east has lost link 0 to node2."
+              description: "a:1 of cluster east has lost link 0 to node2. Check its cable, interface and firewall on both ends."
               runbook_url: http://a:1/runbook#corosynclinkdown
       - alertname: CorosyncLastLink
         eval_time: 6m30s
@@ -41,7 +41,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, node_id: "2", node: node2, link: "1"}
             exp_annotations:
               summary: Only one of several links between two members still works.
-              description: "a:1 of cluster east reaches node2 only over link 1."
+              description: "a:1 of cluster east reaches node2 only over link 1. Leave that network alone, and repair what corosync-cfgtool -n shows as down."
               runbook_url: http://a:1/runbook#corosynclastlink
 
   - name: one link is all there is, and two of three are left
@@ -66,8 +66,8 @@ tests:
     interval: 1m
     input_series:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x60}
-      - {series: 'corosync_link_downs_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2", link="0"}', values: 4x4 stale 1 2 3 4 5x50}
-      - {series: 'corosync_link_downs_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2", link="1"}', values: 9x4 stale 1x6 2x50}
+      - {series: 'corosync_link_failures_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2", link="0"}', values: 3x4 stale 0+1x4 4x49}
+      - {series: 'corosync_link_failures_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2", link="1"}', values: 8x4 stale 0x6 1x50}
     alert_rule_test:
       - {alertname: CorosyncLinkFlapping, eval_time: 6m}
       - alertname: CorosyncLinkFlapping
@@ -76,5 +76,5 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, node_id: "2", node: node2, link: "0"}
             exp_annotations:
               summary: A link goes down and comes up again and again.
-              description: "Link 0 from a:1 of cluster east to node2 went down about 5 times in half an hour."
+              description: "Link 0 from a:1 of cluster east to node2 went down about 4 times in half an hour. Look for errors with ip -s link on both ends."
               runbook_url: http://a:1/runbook#corosynclinkflapping

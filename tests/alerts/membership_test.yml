@@ -5,8 +5,8 @@ rule_files:
   - ../../deploy/prometheus/corosync.alerts.rules.yml
 evaluation_interval: 15s
 group_eval_order:
-  [corosync-names, corosync-clusters, corosync-exporter, corosync-quorum, corosync-membership,
-   corosync-links, corosync-totem]
+  [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
 
 tests:
   # node2 has no exporter; c is cut off and misses all others.
@@ -19,8 +19,10 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="c:1", cluster="east"}', values: 0x80}
       - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 1x80}
       - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 1x20 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x80}
       - {series: 'corosync_node_member{job="corosync", instance="c:1", cluster="east", node_id="1", node="node1"}', values: 0x80}
       - {series: 'corosync_node_member{job="corosync", instance="c:1", cluster="east", node_id="3", node="node3"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x7 20+15x73}
     alert_rule_test:
       - {alertname: CorosyncMemberMissing, eval_time: 8m}
       - alertname: CorosyncMemberMissing
@@ -29,8 +31,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, cluster: east, node_id: "2", node: node2}
             exp_annotations:
               summary: A configured node is not a member of the cluster.
-              description: "node2 (id 2) is not a member of cluster east."
-              runbook_url: http://a:1/runbook#corosyncmembermissing
+              description: "node2 (id 2) is not a member of cluster east. Check that it is on, and that corosync runs there."
 
   - name: without a quorum provider there is no verdict, and members all the same
     interval: 15s
@@ -47,7 +48,7 @@ tests:
     interval: 1m
     input_series:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 0x5 1x5 2x5 3x5 4x5 5x40}
+      - {series: 'corosync_node_leaves_total{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 0x5 1x5 2x5 3x5 4x5 5x40}
     alert_rule_test:
       - {alertname: CorosyncMembershipFlapping, eval_time: 17m}
       - alertname: CorosyncMembershipFlapping
@@ -56,8 +57,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, cluster: east}
             exp_annotations:
               summary: A node leaves and joins the cluster again and again.
-              description: "A node of cluster east has joined about 5 times in half an hour."
-              runbook_url: http://a:1/runbook#corosyncmembershipflapping
+              description: "A node of cluster east has left about 5 times in half an hour. The status pages show which one. Check its load and its network."
 
   # A rolling restart of 16 nodes: many ring changes, but a has seen each node join only once or twice.
   - name: a rolling restart of a large cluster is no flapping
@@ -65,9 +65,7 @@ tests:
     input_series:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x60}
       - {series: 'corosync_membership_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0+2x30 60x30}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 0x2 1x7 2x50}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="4", node="node4"}', values: 0x2 1x9 2x50}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="5", node="node5"}', values: 0x2 1x11 2x50}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 3x60}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 1h}
 
@@ -77,9 +75,9 @@ tests:
     input_series:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x400}
       - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 1x400}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x100 1x20 2x20 3x250}
-      - {series: 'corosync_link_downs_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2", link="0"}', values: 0x100 1x20 2x20 3x250}
       - {series: 'corosync_totem_token_losses_total{job="corosync", instance="a:1", cluster="east", phase="operational"}', values: 0x100 1x20 2x20 3x250}
+      - {series: 'corosync_node_leaves_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x100 1x20 2x20 3x250}
+      - {series: 'corosync_link_failures_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2", link="0"}', values: 0x121 1x20 2x250}
     promql_expr_test:
       - expr: group by (alertname) (last_over_time(ALERTS{alertname=~"Corosync(MembershipFlapping|LinkFlapping|TokenLosses)"}[2h]))
         eval_time: 80m

@@ -6,8 +6,8 @@ rule_files:
   - ../../deploy/prometheus/corosync.alerts.rules.yml
 evaluation_interval: 1m
 group_eval_order:
-  [corosync-names, corosync-clusters, corosync-exporter, corosync-quorum, corosync-membership,
-   corosync-links, corosync-totem]
+  [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
 
 tests:
   # Each node is seen twice: while corosync is down, and when it has been alone for 40 s.
@@ -17,24 +17,27 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x10 0 1x60}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x10 stale 0 1x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x10 stale 40 0x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0x11 1 2x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x11 2x60}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="a:1", cluster="east", source="cmap"}', values: 2x10 12 2x60}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x13 0 1x60}
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x13 stale 0 1x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x13 stale 40 0x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1", cluster="east"}', values: 0x14 1 2x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1", cluster="east"}', values: 1x14 2x60}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="b:1", cluster="east", source="cmap"}', values: 2x13 12 2x60}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x75}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: 3x75}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x13 10 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x13 stale _ 0x59}
       - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: 1x16 0 1x60}
       - {series: 'corosync_quorate{job="corosync", instance="c:1", cluster="east"}', values: 1x16 stale 0 1x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x16 stale 40 0x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="c:1", cluster="east"}', values: 0x17 1 2x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="c:1", cluster="east"}', values: 1x17 2x60}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="c:1", cluster="east", source="cmap"}', values: 2x16 12 2x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 0x60}
+      - {series: 'up{job="corosync", instance="c:1", cluster="east"}', values: 1x78}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1", cluster="east"}', values: 3x78}
+      - {series: 'corosync_down_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x16 10 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x16 stale _ 0x59}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x72}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 3x72}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x10 10 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x10 stale _ 0x59}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{severity="critical"}[55m])', eval_time: 55m}
 
@@ -46,23 +49,23 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x10 stale _x1 0 1x60}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x10 stale _x2 0 1x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x10 stale _x2 40 0x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 3x10 stale _x1 0x1 1x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x10 stale _x1 0 1x60}
       - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x15 0x2 1x60}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x15 stale _x1 0 1x60}
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x15 stale _x2 0 1x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x15 stale _x2 40 0x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1", cluster="east"}', values: 3x15 stale _x1 0x1 1x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1", cluster="east"}', values: 1x15 stale _x1 0 1x60}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: 3x15 stale _ 3x61}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x15 stale _ 3 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x15 stale _x3 0x59}
       - {series: 'up{job="corosync", instance="c:1", cluster="east"}', values: 1x20 0x2 1x60}
       - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: 1x20 stale _x1 0 1x60}
       - {series: 'corosync_quorate{job="corosync", instance="c:1", cluster="east"}', values: 1x20 stale _x2 0 1x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x20 stale _x2 40 0x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="c:1", cluster="east"}', values: 3x20 stale _x1 0x1 1x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="c:1", cluster="east"}', values: 1x20 stale _x1 0 1x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 0x60}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1", cluster="east"}', values: 3x20 stale _ 3x61}
+      - {series: 'corosync_down_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x20 stale _ 3 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x20 stale _x3 0x59}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 3x10 stale _ 3x61}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x10 stale _ 3 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x10 stale _x3 0x59}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{severity="critical"}[55m])', eval_time: 55m}
 
@@ -73,21 +76,24 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x5 0 1x60}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: _x6 0 1x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x6 58 0x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: _x5 0x1 1x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: _x5 0 1x60}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x6 0 1x60}
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: _x7 0 1x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x7 58 0x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1", cluster="east"}', values: _x6 0x1 1x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1", cluster="east"}', values: _x6 0 1x60}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: _x6 1x61}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: _x7 3x60}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x6 3 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x8 0x59}
       - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: _x7 0 1x60}
       - {series: 'corosync_quorate{job="corosync", instance="c:1", cluster="east"}', values: _x8 0 1x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x8 58 0x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="c:1", cluster="east"}', values: _x7 0x1 1x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="c:1", cluster="east"}', values: _x7 0 1x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: _x7 0x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: _x7 0x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: _x7 0x60}
+      - {series: 'up{job="corosync", instance="c:1", cluster="east"}', values: _x7 1x61}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1", cluster="east"}', values: _x7 3x61}
+      - {series: 'corosync_down_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x7 3 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x9 0x59}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: _x5 1x61}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: _x7 3x59}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x5 3 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x7 0x59}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{severity="critical"}[55m])', eval_time: 55m}
 
@@ -98,21 +104,21 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x60}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x60}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x60}
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1", cluster="east"}', values: 0x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1", cluster="east"}', values: 1x60}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x60}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: 3x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x60}
       - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: 1x60}
       - {series: 'corosync_quorate{job="corosync", instance="c:1", cluster="east"}', values: 1x10 0x50}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x10 40+60x50}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="c:1", cluster="east"}', values: 0x10 1x50}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="c:1", cluster="east"}', values: 1x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 0x60}
+      - {series: 'up{job="corosync", instance="c:1", cluster="east"}', values: 1x60}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1", cluster="east"}', values: 3x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x10 40+60x49}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x60}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 3x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x60}
     promql_expr_test:
       - {expr: 'ALERTS{severity="critical"}', eval_time: 10m}
       - expr: ALERTS{severity="critical"}
@@ -129,6 +135,8 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x70}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x70}
       - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: 0x70}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1", cluster="east"}', values: 2x70}
+      - {series: 'corosync_down_seconds{job="corosync", instance="c:1", cluster="east"}', values: 3+60x70}
       - {series: 'corosync_members{job="corosync", instance="a:1", cluster="east"}', values: 2x70}
       - {series: 'corosync_members{job="corosync", instance="b:1", cluster="east"}', values: 1x70}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x70}
@@ -145,8 +153,12 @@ tests:
       - {series: 'corosync_link_latency_seconds{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2", link="0"}', values: 0.002x70}
       - {series: 'corosync_totem_retransmits_total{job="corosync", instance="a:1", cluster="east"}', values: 0+60x70}
       - {series: 'corosync_totem_retransmits_total{job="corosync", instance="b:1", cluster="east"}', values: 0+60x70}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x70}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x70}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: 2x70}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x2 35+60x68}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="b:1", cluster="east"}', values: 0x70}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 2x70}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x70}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="a:1", cluster="east"}', values: 0x70}
     promql_expr_test:
       - expr: '{__name__=~"cluster:corosync_.+"}'
         eval_time: 65m
@@ -156,6 +168,7 @@ tests:
           - {labels: 'cluster:corosync_up:count{job="corosync", cluster="east"}', value: 3}
           - {labels: 'cluster:corosync_up:sum{job="corosync", cluster="east"}', value: 2}
           - {labels: 'cluster:corosync_nodes:count{job="corosync", cluster="east"}', value: 2}
+          - {labels: 'cluster:corosync_outage:seconds{job="corosync", cluster="east"}', value: 0}
           - {labels: 'cluster:corosync_members:max{job="corosync", cluster="east"}', value: 2}
           - {labels: 'cluster:corosync_quorate:max{job="corosync", cluster="east"}', value: 1}
           - {labels: 'cluster:corosync_quorate:min{job="corosync", cluster="east"}', value: 0}

@@ -6,8 +6,8 @@ rule_files:
   - ../../deploy/prometheus/corosync.alerts.rules.yml
 evaluation_interval: 15s
 group_eval_order:
-  [corosync-clusters, corosync-exporter, corosync-quorum, corosync-membership, corosync-links,
-   corosync-totem, corosync-names]
+  [corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes, corosync-names]
 
 tests:
   - name: all hosts of a cluster without quorum go down, and the first one returns
@@ -21,10 +21,8 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x20 0x4 stale}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 6+15x4 stale _x19 1+15x40}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x20 6+15x4 stale}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0x20 1x4 stale _x19 0x40}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1", cluster="east"}', values: 0x20 1x4 stale}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x24 stale _x20 1x40}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1", cluster="east"}', values: 1x24 stale}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 6+15x3 stale _x27 16+15x33}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x20 6+15x3 stale}
     promql_expr_test:
       # The alert fires without a gap from 5:15 to 15:00.
       - expr: count_over_time(ALERTS{alertname="CorosyncClusterQuorumLost", alertstate="firing"}[15m])

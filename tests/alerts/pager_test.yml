@@ -5,8 +5,8 @@ rule_files:
   - ../../deploy/prometheus/corosync.alerts.rules.yml
 evaluation_interval: 15s
 group_eval_order:
-  [corosync-names, corosync-clusters, corosync-exporter, corosync-quorum, corosync-membership,
-   corosync-links, corosync-totem]
+  [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
 
 tests:
   # Each corosync is scraped when it has been alone for 4 s. The switch blocks the traffic of the third one
@@ -23,15 +23,18 @@ tests:
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 stale 4 0x100}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x30 stale 4 0x100}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x40 stale 10+15x2 0x100}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0x21 1 2x100}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1", cluster="east"}', values: 0x31 1 2x100}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="c:1", cluster="east"}', values: 0x41 1x2 2x100}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x21 2x100}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1", cluster="east"}', values: 1x31 2x100}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="c:1", cluster="east"}', values: 1x41 2x100}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x120}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x120}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 0x120}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x132}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: 3x132}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x30 3 0x100}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x30 stale _ 0x99}
+      - {series: 'up{job="corosync", instance="c:1", cluster="east"}', values: 1x142}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1", cluster="east"}', values: 3x142}
+      - {series: 'corosync_down_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x40 3 0x100}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x40 stale _x3 0x97}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x122}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 3x122}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 3 0x100}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 stale _ 0x99}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{severity="critical"}[30m])', eval_time: 30m}
 
@@ -46,12 +49,14 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: _x7 1x30}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x6 58 0x30}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x7 0x30}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: _x5 0x1 1x30}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1", cluster="east"}', values: _x6 0x30}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: _x5 0 1x30}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1", cluster="east"}', values: _x6 0 1x30}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: _x6 0x30}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: _x6 0x30}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: _x6 1x31}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: _x6 2x31}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x6 3 0x30}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x7 0x30}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: _x5 1x31}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: _x6 2x30}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x5 3 0x30}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x7 0x29}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{severity="critical"}[30m])', eval_time: 30m}
 
@@ -64,10 +69,11 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: _ 5+15x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1", cluster="east"}', values: 0x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 0 1x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1", cluster="east"}', values: 1x60}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x61}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 3 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x8 20+15x53}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x60}
     alert_rule_test:
       - {alertname: CorosyncQuorumLost, eval_time: 2m}
       - alertname: CorosyncQuorumLost
@@ -76,8 +82,7 @@ tests:
           - exp_labels: {severity: critical, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
               summary: A node has no quorum. Its HA services stop, or it is fenced.
-              description: "a:1 ( of cluster east) has had no quorum for 2m 5s."
-              runbook_url: http://a:1/runbook#corosyncquorumlost
+              description: "a:1 ( of cluster east) has had no quorum for at least 35s. Check its links with corosync-cfgtool -s. Do not lower its expected votes."
 
   # First c is cut off, and a minute later all nodes are. Then corosync restarts on a, and the exporter
   # restarts on b.
@@ -93,12 +98,13 @@ tests:
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x24 6+15x15 stale 231+15x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x24 6+15x24 2+15x50}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x20 6+15x80}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0x24 1x80}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1", cluster="east"}', values: 0x24 1x24 0x50}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="c:1", cluster="east"}', values: 0x20 1x80}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x40 2x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1", cluster="east"}', values: 1x100}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="c:1", cluster="east"}', values: 1x100}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x102}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x40 3 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x24 6+15x16 stale _x5 15+15x54}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x100}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x24 6+15x24 stale _x6 17+15x43}
+      - {series: 'up{job="corosync", instance="c:1", cluster="east"}', values: 1x100}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x20 6+15x79}
     promql_expr_test:
       # The first sample of the loss on the last two nodes is at 6:15. The alert fires without a gap until
       # 25:00.
@@ -106,10 +112,11 @@ tests:
         eval_time: 25m
         exp_samples:
           - {labels: '{alertname="CorosyncClusterQuorumLost", alertstate="firing", severity="critical", job="corosync", cluster="east"}', value: 76}
+      # The alert of c ends two minutes after that of the cluster has begun.
       - expr: count_over_time(ALERTS{alertname="CorosyncQuorumLost", alertstate="firing", instance="c:1"}[25m])
         eval_time: 25m
         exp_samples:
-          - {labels: '{alertname="CorosyncQuorumLost", alertstate="firing", severity="critical", job="corosync", instance="c:1", cluster="east"}', value: 78}
+          - {labels: '{alertname="CorosyncQuorumLost", alertstate="firing", severity="critical", job="corosync", instance="c:1", cluster="east"}', value: 10}
       # For the other nodes, only the alert of the cluster fires.
       - {expr: 'ALERTS{alertname="CorosyncQuorumLost", instance!="c:1"}', eval_time: 15m}
     alert_rule_test:
@@ -122,8 +129,9 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x20 0 1x60}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x20 stale 0 1x4 0x50}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 stale 4 0x4 6+15x50}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0x21 1 2x4 3x50}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x21 2x60}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x82}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 3 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 stale _ 0x4 6+15x50 stale}
     promql_expr_test:
       - {expr: 'ALERTS{severity="critical"}', eval_time: 6m45s}
       - expr: ALERTS{severity="critical"}
@@ -138,8 +146,7 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x40}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x10 0x2 1x2 0x1 1x20}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x10 10+15x2 0x2 5.1+15x1 0x20}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0x10 1x2 2x2 3x1 4x20}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x40}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x10 10+15x2 0x2 5.1 20.1 0x20 stale}
     promql_expr_test:
       - {expr: 'ALERTS{alertname="CorosyncClusterQuorumLost"}', eval_time: 2m30s}
       - &rings
@@ -160,12 +167,15 @@ tests:
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x10 10+15x1 0x30}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x10 10+15x2 0x30}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x10 10+15x30}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0x10 1x1 2x30}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1", cluster="east"}', values: 0x10 1x2 2x30}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="c:1", cluster="east"}', values: 0x10 1x30}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x40}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1", cluster="east"}', values: 1x40}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="c:1", cluster="east"}', values: 1x40}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x40}
+      - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x10 0x1 1x27}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x10 10 25 0x27}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x40}
+      - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x10 0x2 1x26}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x10 10+15x2 0x26}
+      - {series: 'up{job="corosync", instance="c:1", cluster="east"}', values: 1x40}
+      - {series: 'corosync_quorate{job="corosync", instance="c:1", cluster="east"}', values: 1x10 0x29}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x10 10+15x29}
     promql_expr_test:
       - expr: count_over_time(ALERTS{alertname="CorosyncClusterQuorumLost", alertstate="firing"}[10m])
         eval_time: 10m
@@ -183,9 +193,11 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x5 0 1x20}
       - {series: 'corosync_exporter_silence_seconds{job="corosync", instance="a:1", cluster="east"}', values: 1x5 33 1x20}
       - {series: 'corosync_exporter_call_in_flight_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x5 33 0x20}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x27}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x5 0x20}
       - {series: 'corosync_exporter_silence_seconds{job="corosync", instance="b:1", cluster="east"}', values: 1x5 36+60x20}
       - {series: 'corosync_exporter_call_in_flight_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x20}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x26}
     promql_expr_test:
       - expr: group by (alertname, instance, severity) (ALERTS{severity="critical", alertname="CorosyncHung"})
         eval_time: 6m
@@ -193,19 +205,24 @@ tests:
           - {labels: '{alertname="CorosyncHung", severity="critical", instance="b:1"}', value: 1}
 
   # Corosync is killed on two of three nodes, and the third node does not answer. The exporter on b has just
-  # started and has no readings yet, so the alert needs a second sample there.
+  # started, so it looks like a boot at first.
   - name: corosync is down where most votes are
     interval: 15s
     input_series:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x8 0x60}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x12 0x60}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: _x12 1x60}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: _x12 3x60}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x12 3+15x60}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="a:1", cluster="east", source="cmap"}', values: 2x8 9+15x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 0x80}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x69}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 3x69}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x8 7+15x60}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster="east", cluster_name="east", node_id="1", node="node1"}', values: 1x69}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster="east", cluster_name="east", node_id="2", node="node2"}', values: _x12 1x60}
     promql_expr_test:
-      - {expr: 'ALERTS{alertname="CorosyncClusterQuorumLost"}', eval_time: 3m}
-      - {<<: *rings, eval_time: 3m15s}
+      - {expr: 'ALERTS{alertname="CorosyncClusterQuorumLost"}', eval_time: 4m15s}
+      - {<<: *rings, eval_time: 4m30s}
 
   # In this two_node cluster without wait_for_all, a corosync that starts is alone and quorate for 2 s. The
   # page of b is from that time, and that of a is from when b was down. The exporter on b has also just
@@ -221,12 +238,14 @@ tests:
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0+10x10 stale _x12 240+10x60}
       - {series: 'corosync_membership_last_change_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: -600x10 108x14 241x60}
       - {series: 'corosync_membership_last_change_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: -600x10 stale _x12 _ 241x60}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
-      - {series: 'corosync_local_node_id{job="corosync", instance="b:1", cluster="east"}', values: 2x10 stale _x12 2x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", cluster="east", node_id="2", node="node2"}', values: 0x10 stale _x12 0x60}
       - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 1x10 0x14 1x60}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster="east", cluster_name="east", node_id="1", node="node1"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x80}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: _x11 2+10x14 stale}
       - {series: 'corosync_node_member{job="corosync", instance="b:1", cluster="east", node_id="1", node="node1"}', values: 1x10 stale _x12 0 1x60}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster="east", cluster_name="east", node_id="2", node="node2"}', values: 1x10 stale _x12 1x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x10 stale _x12 0x60}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="b:1", cluster="east", node_id="1", node="node1"}', values: _x24 5 stale}
       # Here, d has already seen a ring change before.
       - {series: 'corosync_up{job="corosync", instance="c:1", cluster="west"}', values: 1x80}
       - {series: 'corosync_up{job="corosync", instance="d:1", cluster="west"}', values: 1x10 stale _x12 1x60}
@@ -236,12 +255,14 @@ tests:
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="d:1", cluster="west"}', values: 0+10x10 stale _x12 240+10x60}
       - {series: 'corosync_membership_last_change_timestamp_seconds{job="corosync", instance="c:1", cluster="west"}', values: -600x10 108x14 241x60}
       - {series: 'corosync_membership_last_change_timestamp_seconds{job="corosync", instance="d:1", cluster="west"}', values: -600x10 stale _x12 238 241x60}
-      - {series: 'corosync_local_node_id{job="corosync", instance="c:1", cluster="west"}', values: 1x80}
-      - {series: 'corosync_local_node_id{job="corosync", instance="d:1", cluster="west"}', values: 2x10 stale _x12 2x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="c:1", cluster="west", node_id="1", node="node1"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="d:1", cluster="west", node_id="2", node="node2"}', values: 0x10 stale _x12 0x60}
       - {series: 'corosync_node_member{job="corosync", instance="c:1", cluster="west", node_id="2", node="node2"}', values: 1x10 0x14 1x60}
+      - {series: 'corosync_local_node_info{job="corosync", instance="c:1", cluster="west", cluster_name="west", node_id="1", node="node1"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="west"}', values: 0x80}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="c:1", cluster="west", node_id="2", node="node2"}', values: _x11 2+10x14 stale}
       - {series: 'corosync_node_member{job="corosync", instance="d:1", cluster="west", node_id="1", node="node1"}', values: 1x10 stale _x12 0 1x60}
+      - {series: 'corosync_local_node_info{job="corosync", instance="d:1", cluster="west", cluster_name="west", node_id="2", node="node2"}', values: 1x10 stale _x12 1x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="d:1", cluster="west"}', values: 0x10 stale _x12 0x60}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="d:1", cluster="west", node_id="1", node="node1"}', values: _x24 2 stale}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertname="CorosyncSplitBrain"}[13m])', eval_time: 13m}
 
@@ -257,12 +278,16 @@ tests:
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0+15x80}
       - {series: 'corosync_membership_last_change_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: -600x20 308x24 stale}
       - {series: 'corosync_membership_last_change_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: -600x20 309x40 stale}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
-      - {series: 'corosync_local_node_id{job="corosync", instance="b:1", cluster="east"}', values: 2x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", cluster="east", node_id="2", node="node2"}', values: 0x80}
       - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 1x20 0x60}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster="east", cluster_name="east", node_id="1", node="node1"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x80}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: _x21 7+15x24 5+15x34}
       - {series: 'corosync_node_member{job="corosync", instance="b:1", cluster="east", node_id="1", node="node1"}', values: 1x20 0x60}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x80}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster="east", cluster_name="east", node_id="2", node="node2"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x59 stale 0x19}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="b:1", cluster="east", node_id="1", node="node1"}', values: _x21 6+15x38 stale 606 5+15x18}
     promql_expr_test:
       # The alert fires without a gap from 5:30 to 20:00.
       - expr: count_over_time(ALERTS{alertname="CorosyncSplitBrain", alertstate="firing"}[20m])
@@ -288,12 +313,15 @@ tests:
       - {series: 'corosync_membership_last_change_timestamp_seconds{job="corosync", instance="d:1", cluster="east"}', values: -6000x31 stale}
       - {series: 'corosync_membership_last_change_timestamp_seconds{job="corosync", instance="e:1", cluster="east"}', values: -6000x31 stale}
       - {series: 'corosync_local_node_id{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
-      - {series: 'corosync_local_node_id{job="corosync", instance="d:1", cluster="east"}', values: 4x31 stale}
-      - {series: 'corosync_local_node_id{job="corosync", instance="e:1", cluster="east"}', values: 5x31 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="d:1", cluster="east", node_id="4", node="node4"}', values: 0x31 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="e:1", cluster="east", node_id="5", node="node5"}', values: 0x31 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="d:1", cluster="east", cluster_name="east", node_id="4", node="node4"}', values: 1x31 stale}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="d:1", cluster="east"}', values: 0x31 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="e:1", cluster="east", cluster_name="east", node_id="5", node="node5"}', values: 1x31 stale}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="e:1", cluster="east"}', values: 0x31 stale}
       - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="4", node="node4"}', values: 1x24 0x60}
       - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="5", node="node5"}', values: 1x24 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x80}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="a:1", cluster="east", node_id="4", node="node4"}', values: _x25 5+10x55}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="a:1", cluster="east", node_id="5", node="node5"}', values: _x25 5+10x55}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertname="CorosyncSplitBrain"}[13m])', eval_time: 13m}
 
@@ -310,17 +338,15 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x20 0x4 stale}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 6+15x4 stale}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x20 6+15x4 stale}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0x20 1x4 stale}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1", cluster="east"}', values: 0x20 1x4 stale}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x24 stale}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1", cluster="east"}', values: 1x24 stale}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 6+15x3 stale}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x20 6+15x3 stale}
       - {series: 'corosync_up{job="corosync", instance="c:1", cluster="west"}', values: 1x80}
       - {series: 'corosync_up{job="corosync", instance="d:1", cluster="west"}', values: 1x80}
       - {series: 'corosync_quorate{job="corosync", instance="c:1", cluster="west"}', values: 1x20 0x60}
       - {series: 'corosync_quorate{job="corosync", instance="d:1", cluster="west"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="d:1", cluster="west"}', values: 0x80}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="c:1", cluster="west"}', values: 0x20 6+15x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="c:1", cluster="west"}', values: 0x20 1x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="c:1", cluster="west"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="west"}', values: 0x20 6+15x59}
     promql_expr_test:
       # The alert fires without a gap from 5:15 to 15:00.
       - expr: count_over_time(ALERTS{alertname="CorosyncClusterQuorumLost", alertstate="firing"}[15m])
@@ -338,10 +364,14 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x20 stale}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="a:1", cluster="east", source="cmap"}', values: 2x8 9+15x60}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="b:1", cluster="east", source="cmap"}', values: 2x20 9+15x60}
-      - {series: 'corosync_exporter_connect_errors_total{job="corosync", instance="a:1", cluster="east", call="quorum_model_initialize", error="CS_ERR_ACCESS"}', values: _x9 1+0.5x60}
-      - {series: 'corosync_exporter_connect_errors_total{job="corosync", instance="b:1", cluster="east", call="quorum_model_initialize", error="CS_ERR_ACCESS"}', values: _x21 1+0.5x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x80}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x81}
+      - {series: 'corosync_exporter_connect_blocked{job="corosync", instance="b:1", cluster="east", reason="access"}', values: _x21 1x60}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: 2x81}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x20 stale}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x69}
+      - {series: 'corosync_exporter_connect_blocked{job="corosync", instance="a:1", cluster="east", reason="access"}', values: _x9 1x60}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 2x69}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x8 stale}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertname="CorosyncClusterQuorumLost"}[15m])', eval_time: 15m}
       - {expr: 'count_over_time(ALERTS{alertname="CorosyncDown"}[15m])', eval_time: 15m}
@@ -350,18 +380,19 @@ tests:
       - alertname: CorosyncReadingFails
         eval_time: 9m
         exp_alerts:
-          - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
+          - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, reason: access}
             exp_annotations:
               summary: The exporter cannot read some values from corosync, so alerts on them cannot fire.
-              description: Corosync refuses the exporter on a:1. Its log says why.
+              description: "Corosync refuses the exporter on a:1. Its log says what to do."
               runbook_url: http://a:1/runbook#corosyncreadingfails
 
-  # Until 20:00, corosync refuses the exporter, which restarts at 10:30. Then attempts to connect fail in another way.
+  # Until 20:00, corosync refuses the exporter. Then attempts to connect fail in another way.
   - name: corosync dies on a node whose exporter it has refused since the start
     interval: 30s
     input_series:
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 0x60}
-      - {series: 'corosync_exporter_connect_errors_total{job="corosync", instance="b:1", cluster="east", call="quorum_model_initialize", error="CS_ERR_ACCESS"}', values: 1+1x20 1+1x19 20x20}
+      - {series: 'corosync_exporter_connect_blocked{job="corosync", instance="b:1", cluster="east", reason="access"}', values: 1x40 stale}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x41 3+30x19}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertname="CorosyncDown"}[20m])', eval_time: 20m}
       - expr: ALERTS{alertstate="firing"}
@@ -379,7 +410,13 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x27 _x6 stale _x5 1x40}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="a:1", cluster="east", source="cmap"}', values: 2x29 20 _x5 2x40}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="b:1", cluster="east", source="cmap"}', values: 2x27 _x6 16 _x5 2x40}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x80}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x27 _x6 1 _x5 1x40}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: 2x27 _x6 2 _x5 2x40}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x27 _x6 14 _x5 0x40}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x27 _x6 4 _x5 0x40}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x30 _x5 1x40}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 2x30 _x5 2x40}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x29 10 _x5 0x40}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x29 stale _x5 0x40}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{severity="critical"}[10m])', eval_time: 10m}

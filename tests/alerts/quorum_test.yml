@@ -6,8 +6,8 @@ rule_files:
   - ../../deploy/prometheus/corosync.alerts.rules.yml
 evaluation_interval: 15s
 group_eval_order:
-  [corosync-names, corosync-clusters, corosync-exporter, corosync-quorum, corosync-membership,
-   corosync-links, corosync-totem]
+  [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
 
 tests:
   - name: node a is cut off from b and c
@@ -19,12 +19,11 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x80}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 7+15x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x80}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0x20 1x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1", cluster="east"}', values: 0x80}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1", cluster="east"}', values: 1x80}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a:1", cluster="east"}', values: 7x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="7", node="node7"}', values: 0x80}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x80}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster="east", cluster_name="east", node_id="7", node="node7"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 7+15x59}
     alert_rule_test:
       - {alertname: CorosyncQuorumLost, eval_time: 5m30s}
       - {alertname: CorosyncClusterQuorumLost, eval_time: 15m}
@@ -34,8 +33,7 @@ tests:
           - exp_labels: {severity: critical, job: corosync, instance: "a:1", cluster: east, node_id: "7", node: node7}
             exp_annotations:
               summary: A node has no quorum. Its HA services stop, or it is fenced.
-              description: "a:1 (node7 of cluster east) has had no quorum for 37s."
-              runbook_url: http://a:1/runbook#corosyncquorumlost
+              description: "a:1 (node7 of cluster east) has had no quorum for at least 37s. Check its links with corosync-cfgtool -s. Do not lower its expected votes."
 
   - name: all nodes lose quorum, with nothing but job and instance on the series
     interval: 15s
@@ -46,10 +44,10 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="b:1"}', values: 1x21 0x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1"}', values: 0x20 7+15x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1"}', values: 0x21 6+15x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1"}', values: 0x20 1x60}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1"}', values: 0x21 1x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1"}', values: 1x80}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1"}', values: 1x80}
+      - {series: 'up{job="corosync", instance="a:1"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1"}', values: 0x20 7+15x59}
+      - {series: 'up{job="corosync", instance="b:1"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1"}', values: 0x21 6+15x58}
     alert_rule_test:
       - {alertname: CorosyncClusterQuorumLost, eval_time: 5m15s}
       - alertname: CorosyncClusterQuorumLost
@@ -58,8 +56,7 @@ tests:
           - exp_labels: {severity: critical, job: corosync}
             exp_annotations:
               summary: No node of the cluster has quorum. Its HA services stop.
-              description: "No node of cluster  that Prometheus sees has quorum."
-              runbook_url: http://a:1/runbook#corosyncclusterquorumlost
+              description: "No node of cluster  that Prometheus sees has quorum. Find the missing nodes with corosync-quorumtool -s, and start them or repair their network."
       # The alerts of single nodes must not be notified in addition.
       - {alertname: CorosyncQuorumLost, eval_time: 8m}
 
@@ -75,22 +72,28 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x10 stale stale 0 1x30}
       - {series: 'corosync_quorate{job="corosync", instance="c:1", cluster="east"}', values: 1x15 stale stale 0 1x30}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x5 stale stale 2 0x30}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0x7 1 2x30}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x10 stale stale 2 0x30}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1", cluster="east"}', values: 0x12 1 2x30}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1", cluster="east"}', values: 1x12 2x30}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x15 stale stale 2 0x30}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="c:1", cluster="east"}', values: 0x17 1 2x30}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="c:1", cluster="east"}', values: 1x17 2x30}
+      - {series: 'up{job="corosync", instance="c:1", cluster="east"}', values: 1x48}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1", cluster="east"}', values: 3x48}
+      - {series: 'corosync_down_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x15 3 63 0x30}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x15 stale _x2 0x29}
       - {series: 'corosync_quorum_losses_total{job="corosync", instance="a:1", cluster="east"}', values: 0x7 1x30}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x7 2x30}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x40}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x12 1x40}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 0x17 1x40}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x38}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 3x38}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x5 3 63 0x30}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x5 stale _x2 0x29}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="a:1", cluster="east"}', values: 0x5 stale _ 0x30}
       - {series: 'corosync_votequorum_margin_votes{job="corosync", instance="b:1", cluster="east"}', values: 1x5 0 0 1 1x40}
       - {series: 'corosync_votequorum_expected_votes{job="corosync", instance="b:1", cluster="east"}', values: 3x40}
-      - {series: 'corosync_votequorum_required_votes{job="corosync", instance="b:1", cluster="east"}', values: 2x40}
       - {series: 'corosync_node_member{job="corosync", instance="b:1", cluster="east", node_id="1", node="node1"}', values: 1x5 0 0 1x40}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x43}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: 3x43}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x10 3 63 0x30}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x10 stale _x2 0x29}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="b:1", cluster="east", node_id="1", node="node1"}', values: _x6 5 65 stale}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0+60x40}
+      - {series: 'corosync_quorum_last_change_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x8 478 481x30}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertstate="firing", severity="critical"}[40m])', eval_time: 40m}
       # This alert only has the severity info.
@@ -111,9 +114,14 @@ tests:
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="a:1", cluster="east", source="cmap"}', values: 2x8 9+15x60}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="b:1", cluster="east", source="cmap"}', values: 2x20 9+15x60}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="b:1", cluster="east", source="cfg"}', values: 2x20 5+15x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 0x80}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x81}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: 3x81}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x20 3+15x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x20 stale 8+15x59}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x69}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 3x69}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x8 7+15x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x8 stale}
     alert_rule_test:
       # At that time, one corosync is down, and the other one is quorate.
       - {alertname: CorosyncClusterQuorumLost, eval_time: 5m15s}
@@ -123,8 +131,7 @@ tests:
           - exp_labels: {severity: critical, job: corosync, cluster: east}
             exp_annotations:
               summary: No node of the cluster has quorum. Its HA services stop.
-              description: "No node of cluster east that Prometheus sees has quorum."
-              runbook_url: http://a:1/runbook#corosyncclusterquorumlost
+              description: "No node of cluster east that Prometheus sees has quorum. Find the missing nodes with corosync-quorumtool -s, and start them or repair their network."
 
   # Nodes 3 and 4 were removed from the configuration, so two of two nodes are more than half.
   - name: corosync is down on both nodes that are left of four
@@ -134,12 +141,16 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x20 0x60}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x20 stale}
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x20 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x80}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="a:1", cluster="east", source="cmap"}', values: 2x20 9+15x60}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="b:1", cluster="east", source="cmap"}', values: 2x20 9+15x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 0x10 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="4", node="node4"}', values: 0x10 stale}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x81}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: 4x10 2x70}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x20 7+15x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x20 stale 12+15x59}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x81}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 4x10 2x70}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 7+15x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 stale 12+15x59}
     promql_expr_test:
       - expr: cluster:corosync_nodes:count
         eval_time: 2m
@@ -157,17 +168,19 @@ tests:
           - exp_labels: {severity: critical, job: corosync, cluster: east}
             exp_annotations:
               summary: No node of the cluster has quorum. Its HA services stop.
-              description: "No node of cluster east that Prometheus sees has quorum."
-              runbook_url: http://a:1/runbook#corosyncclusterquorumlost
+              description: "No node of cluster east that Prometheus sees has quorum. Find the missing nodes with corosync-quorumtool -s, and start them or repair their network."
 
+  # With two_node, the other node keeps quorum.
   - name: the only node with an exporter is stopped on purpose
     interval: 15s
     input_series:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x8 0x60}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x8 stale}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="a:1", cluster="east", source="cmap"}', values: 2x8 9+15x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x80}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x69}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 2x69}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x8 7+15x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x8 stale}
     alert_rule_test:
       - {alertname: CorosyncClusterQuorumLost, eval_time: 15m}
 
@@ -176,18 +189,20 @@ tests:
     input_series:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x8 0x60}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x8 stale}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="a:1", cluster="east", source="cmap"}', values: 2x8 9+15x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 0x80}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x69}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster="east", cluster_name="east", node_id="1", node="node1"}', values: 1x69}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 3x69}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x8 7+15x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x8 stale}
       - {series: 'corosync_up{job="corosync", instance="a:2", cluster="east"}', values: 1x8 0x60}
       - {series: 'corosync_quorate{job="corosync", instance="a:2", cluster="east"}', values: 1x8 stale}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a:2", cluster="east"}', values: 1x80}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="a:2", cluster="east", source="cmap"}', values: 2x8 9+15x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:2", cluster="east", node_id="1", node="node1"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:2", cluster="east", node_id="2", node="node2"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:2", cluster="east", node_id="3", node="node3"}', values: 0x80}
+      - {series: 'up{job="corosync", instance="a:2", cluster="east"}', values: 1x69}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:2", cluster="east", cluster_name="east", node_id="1", node="node1"}', values: 1x69}
+      - {series: 'corosync_nodes{job="corosync", instance="a:2", cluster="east"}', values: 3x69}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:2", cluster="east"}', values: 0x8 7+15x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:2", cluster="east"}', values: 0x8 stale}
     alert_rule_test:
       - {alertname: CorosyncClusterQuorumLost, eval_time: 15m}
 
@@ -196,39 +211,33 @@ tests:
     input_series:
       - {series: 'up{job="corosync", instance="a:1"}', values: 1x120}
       - {series: 'corosync_up{job="corosync", instance="a:1"}', values: 1x20 0x20 1x60}
-      - {series: 'corosync_cluster_info{job="corosync", instance="a:1", cluster_name="old", provider="corosync_votequorum"}', values: 1x41 stale}
-      - {series: 'corosync_cluster_info{job="corosync", instance="a:1", cluster_name="new", provider="corosync_votequorum"}', values: _x42 1x60}
       - {series: 'corosync_quorate{job="corosync", instance="a:1"}', values: 1x20 stale _x20 1x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1"}', values: 0x20 stale _x20 0x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1"}', values: 1x41 2x60}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="a:1", source="cmap"}', values: 2x20 9+15x20 2x60}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a:1"}', values: 1x120}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", node_id="1", node="node1"}', values: 0x120}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", node_id="2", node="node2"}', values: 0x120}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", node_id="3", node="node3"}', values: 0x120}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster_name="old", node_id="1", node="node1"}', values: 1x41 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster_name="new", node_id="1", node="node1"}', values: _x42 1x60}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1"}', values: 3x102}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1"}', values: 0x20 7+15x20 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1"}', values: 0x20 stale _x20 0x60}
       - {series: 'up{job="corosync", instance="b:1"}', values: 1x120}
       - {series: 'corosync_up{job="corosync", instance="b:1"}', values: 1x20 0x20 1x60}
-      - {series: 'corosync_cluster_info{job="corosync", instance="b:1", cluster_name="old", provider="corosync_votequorum"}', values: 1x41 stale}
-      - {series: 'corosync_cluster_info{job="corosync", instance="b:1", cluster_name="new", provider="corosync_votequorum"}', values: _x42 1x60}
       - {series: 'corosync_quorate{job="corosync", instance="b:1"}', values: 1x20 stale _x20 1x60}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1"}', values: 0x20 stale _x20 0x60}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1"}', values: 1x41 2x60}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="b:1", source="cmap"}', values: 2x20 9+15x20 2x60}
-      - {series: 'corosync_local_node_id{job="corosync", instance="b:1"}', values: 2x120}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", node_id="1", node="node1"}', values: 0x120}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", node_id="2", node="node2"}', values: 0x120}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", node_id="3", node="node3"}', values: 0x120}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster_name="old", node_id="2", node="node2"}', values: 1x41 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster_name="new", node_id="2", node="node2"}', values: _x42 1x60}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1"}', values: 3x102}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1"}', values: 0x20 7+15x20 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1"}', values: 0x20 stale _x20 0x60}
       - {series: 'up{job="corosync", instance="c:1"}', values: 1x120}
       - {series: 'corosync_up{job="corosync", instance="c:1"}', values: 1x20 0x100}
-      - {series: 'corosync_cluster_info{job="corosync", instance="c:1", cluster_name="old", provider="corosync_votequorum"}', values: 1x120}
       - {series: 'corosync_quorate{job="corosync", instance="c:1"}', values: 1x20 stale}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="c:1"}', values: 0x20 stale}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="c:1"}', values: 1x120}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="c:1", source="cmap"}', values: 2x20 9+15x80}
-      - {series: 'corosync_local_node_id{job="corosync", instance="c:1"}', values: 3x120}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="c:1", node_id="1", node="node1"}', values: 0x120}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="c:1", node_id="2", node="node2"}', values: 0x120}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="c:1", node_id="3", node="node3"}', values: 0x120}
+      - {series: 'corosync_local_node_info{job="corosync", instance="c:1", cluster_name="old", node_id="3", node="node3"}', values: 1x121}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1"}', values: 3x121}
+      - {series: 'corosync_down_seconds{job="corosync", instance="c:1"}', values: 0x20 7+15x100}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1"}', values: 0x20 stale}
     promql_expr_test:
       - expr: group by (cluster) (ALERTS{alertname="CorosyncClusterQuorumLost", alertstate="firing"})
         eval_time: 10m
@@ -241,7 +250,10 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x40}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x40}
       - {series: 'corosync_quorum_losses_total{job="corosync", instance="a:1", cluster="east"}', values: 0x5 1x40}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x40}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x40}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="a:1", cluster="east"}', values: 0x5 1x34}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0+60x40}
+      - {series: 'corosync_quorum_last_change_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x6 335x40}
     alert_rule_test:
       - {alertname: CorosyncQuorumLostBriefly, eval_time: 5m}
       - &told
@@ -251,7 +263,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
               summary: A node lost quorum and has it again.
-              description: "a:1 ( of cluster east) lost quorum within the last ten minutes and has it again. Losses since its exporter started: 1."
+              description: "a:1 ( of cluster east) lost quorum within the last ten minutes and has it again. Its status page shows which nodes left, and when."
               runbook_url: http://a:1/runbook#corosyncquorumlostbriefly
       - {<<: *told, eval_time: 14m}
       - {alertname: CorosyncQuorumLostBriefly, eval_time: 17m}
@@ -264,8 +276,9 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: _x20 1x100}
       - {series: 'corosync_quorum_losses_total{job="corosync", instance="a:1", cluster="east"}', values: _x20 1x100}
       - {series: 'corosync_quorum_last_change_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x20 295x100}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: _x20 1x100}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x20 315+15x100}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x20 0x100}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="a:1", cluster="east"}', values: _x20 1x100}
     alert_rule_test:
       - {<<: *told, eval_time: 6m}
       - {<<: *told, eval_time: 14m}
@@ -278,8 +291,9 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x100}
       - {series: 'corosync_quorum_losses_total{job="corosync", instance="a:1", cluster="east"}', values: 1x100}
       - {series: 'corosync_quorum_last_change_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: -9999x59 890x40}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x100}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0+15x100}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x100}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="a:1", cluster="east"}', values: 1x100}
     alert_rule_test:
       - {alertname: CorosyncQuorumLostBriefly, eval_time: 14m}
       - {<<: *told, eval_time: 15m}
@@ -291,8 +305,9 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x100}
       - {series: 'corosync_quorum_losses_total{job="corosync", instance="a:1", cluster="east"}', values: 0x20 1x80}
       - {series: 'corosync_quorum_last_change_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x21 3910x80}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x100}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: 3600+15x100}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x100}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="a:1", cluster="east"}', values: 0x20 1x79}
     alert_rule_test:
       - {<<: *told, eval_time: 6m}
       - {alertname: CorosyncQuorumLostBriefly, eval_time: 16m}
@@ -305,6 +320,8 @@ tests:
       - {series: 'corosync_quorum_losses_total{job="corosync", instance="a:1", cluster="east"}', values: 0x100}
       - {series: 'corosync_quorum_last_change_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _ 10x100}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0+15x100}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: _ 0x99}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="a:1", cluster="east"}', values: 0x100}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertname="CorosyncQuorumLostBriefly"}[20m])', eval_time: 20m}
 
@@ -318,13 +335,14 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x200}
       - {series: 'corosync_quorum_losses_total{job="corosync", instance="a:1", cluster="east"}', values: 0x19 1x180}
       - {series: 'corosync_quorum_last_change_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x20 296x19 596x160}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x200}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0+15x200}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x19 4+15x19 0x160}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x200}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0x19 1x19 2x160}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1", cluster="east"}', values: 0x200}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1", cluster="east"}', values: 1x200}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x200}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x19 4+15x19 0x160}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="a:1", cluster="east"}', values: 0x19 1x180}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x200}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x200}
     promql_expr_test:
       - expr: count_over_time(ALERTS{alertname=~"CorosyncQuorumLost.*", alertstate="firing"}[50m]) > 0
         eval_time: 50m
@@ -339,8 +357,9 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x19 0x1 1x160}
       - {series: 'corosync_quorum_losses_total{job="corosync", instance="a:1", cluster="east"}', values: 0x19 1x180}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x19 4 19 0x160}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0x19 1x1 2x160}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x200}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x200}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x19 4 19 0x160 stale}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="a:1", cluster="east"}', values: 0x19 1x162 stale}
     promql_expr_test:
       - expr: count_over_time(ALERTS{alertname=~"Corosync.*QuorumLost.*", alertstate="firing"}[50m]) > 0
         eval_time: 50m
@@ -353,9 +372,11 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x10 0x4 1x80}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x10 stale _x3 1x80}
       - {series: 'corosync_quorum_losses_total{job="corosync", instance="a:1", cluster="east"}', values: 2x15 3x80}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x15 2x80}
       - {series: 'corosync_quorum_last_change_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: -3600x15 255x80}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0+15x100}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x10 3+15x4 0x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x10 stale _x4 0x79 stale}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="a:1", cluster="east"}', values: 1x10 stale _x4 0x79 stale}
     promql_expr_test:
       # This must hold even when the restart is so long ago that its loss is almost out of the range.
       - {expr: 'count_over_time(ALERTS{alertname="CorosyncQuorumLostBriefly", severity!="info"}[20m])', eval_time: 20m}
@@ -366,7 +387,7 @@ tests:
           - exp_labels: {severity: info, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
               summary: A node had no quorum while corosync restarted there.
-              description: "a:1 ( of cluster east) had no quorum while corosync or the exporter restarted. Losses since its exporter started: 3."
+              description: "a:1 ( of cluster east) had no quorum while corosync restarted. If the restart was planned, there is nothing to do."
               runbook_url: http://a:1/runbook#corosyncquorumlostbriefly
 
   # Prometheus starts five minutes after the nodes have lost their quorum, and the exporters have started
@@ -378,14 +399,12 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 0x20}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 300+15x20}
       - {series: 'corosync_quorum_lost_seconds_total{job="corosync", instance="a:1", cluster="east"}', values: 300+15x20}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0x20}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x20}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x20}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 210+15x20}
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{severity="critical"})
-        eval_time: 15s
-        exp_samples: [{labels: '{alertname="CorosyncQuorumLost"}', value: 1}]
+      - {expr: 'ALERTS{severity="critical"}', eval_time: 45s}
       - expr: ALERTS{alertname="CorosyncClusterQuorumLost"}
-        eval_time: 30s
+        eval_time: 1m
         exp_samples:
           - {labels: 'ALERTS{alertname="CorosyncClusterQuorumLost", alertstate="firing", severity="critical", job="corosync", cluster="east"}', value: 1}
 
@@ -399,10 +418,10 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="c:1", cluster="east"}', values: 0x21}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: _ 0x20}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="c:1", cluster="east"}', values: 7200+15x21}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: _ 0x20}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="c:1", cluster="east"}', values: 1x21}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: _ 1x20}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="c:1", cluster="east"}', values: 1x21}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: _ 1x20}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: _ 0x20}
+      - {series: 'up{job="corosync", instance="c:1", cluster="east"}', values: 1x21}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="east"}', values: 7200+15x21}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertname="CorosyncClusterQuorumLost"}[5m])', eval_time: 5m}
 
@@ -415,10 +434,10 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="c:1", cluster="east"}', values: 0 _x3 0 _x3 0 _x3 0 _x3 0}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 0 _x3 0 _x3 0 _x3 0 _x3 0}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="c:1", cluster="east"}', values: 7200 _x3 7260 _x3 7320 _x3 7380 _x3 7440}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: _x3 0 _x3 0 _x3 0 _x3 0 _x3 0}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="c:1", cluster="east"}', values: 1 _x3 1 _x3 1 _x3 1 _x3 1}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: _x3 1 _x3 1 _x3 1 _x3 1 _x3 1}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="c:1", cluster="east"}', values: 1 _x3 1 _x3 1 _x3 1 _x3 1}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1 _x3 1 _x3 1 _x3 1 _x3 1}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 0 _x3 0 _x3 0 _x3 0 _x3 0}
+      - {series: 'up{job="corosync", instance="c:1", cluster="east"}', values: 1 _x3 1 _x3 1 _x3 1 _x3 1}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="east"}', values: 7200 _x3 7260 _x3 7320 _x3 7380 _x3 7440}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertname="CorosyncClusterQuorumLost"}[5m])', eval_time: 5m}
 
@@ -434,10 +453,9 @@ tests:
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 600+15x20 stale _x40 903 0x40}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x102}
       - {series: 'corosync_quorum_lost_seconds_total{job="corosync", instance="a:1", cluster="east"}', values: 600+15x20 900x41 903x40}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 1x62 2x40}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1", cluster="east"}', values: 0x102}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x61 2x40}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1", cluster="east"}', values: 1x102}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 3+15x40 0x40}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 600+15x61 stale 0x39}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x102}
     promql_expr_test:
       - {expr: corosync_quorum_loss_seconds > 0, eval_time: 15m30s, exp_samples: [{labels: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', value: 903}]}
       - {expr: 'count_over_time(ALERTS{alertname="CorosyncQuorumLost"}[8m])', eval_time: 24m}
@@ -450,14 +468,12 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x27 stale 1x30}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x27 stale 1x30}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x27 stale 0x30}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 1x27 stale 1x30}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x27 stale 1x30}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x27 stale 0x30}
       - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x60}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x60}
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x7 0x50}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x7 10+15x50}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1", cluster="east"}', values: 1x7 2x50}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1", cluster="east"}', values: 1x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x7 10+15x50 stale}
     promql_expr_test:
       - expr: count by (alertname) (last_over_time(ALERTS{severity="critical", alertstate="firing"}[8m]))
         eval_time: 8m
@@ -470,29 +486,26 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x12 0x40}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x12 stale}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="a:1", cluster="east", source="cmap"}', values: 2x12 9+15x40}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a:1", cluster="east"}', values: 1x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 0x60}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x12 0x40}
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x12 stale}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="b:1", cluster="east", source="cmap"}', values: 2x12 9+15x40}
-      - {series: 'corosync_local_node_id{job="corosync", instance="b:1", cluster="east"}', values: 2x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", cluster="east", node_id="1", node="node1"}', values: 0x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", cluster="east", node_id="2", node="node2"}', values: 0x60}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", cluster="east", node_id="3", node="node3"}', values: 0x60}
       - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: 1x27 stale 1x30}
       - {series: 'corosync_quorate{job="corosync", instance="c:1", cluster="east"}', values: 1x27 stale 1x30}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x27 stale 0x30}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="c:1", cluster="east"}', values: 0x27 stale 0x30}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="c:1", cluster="east"}', values: 1x27 stale 1x30}
-      - {series: 'corosync_local_node_id{job="corosync", instance="c:1", cluster="east"}', values: 3x27 stale 3x30}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="c:1", cluster="east", node_id="1", node="node1"}', values: 0x27 stale 0x30}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="c:1", cluster="east", node_id="2", node="node2"}', values: 0x27 stale 0x30}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="c:1", cluster="east", node_id="3", node="node3"}', values: 0x27 stale 0x30}
       - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x60}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster="east", cluster_name="east", node_id="1", node="node1"}', values: 1x53}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 3x53}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x12 7+15x40}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x12 stale}
       - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x60}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster="east", cluster_name="east", node_id="2", node="node2"}', values: 1x53}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: 3x53}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x12 7+15x40}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x12 stale}
       - {series: 'up{job="corosync", instance="c:1", cluster="east"}', values: 1x27 0 1x30}
+      - {series: 'corosync_local_node_info{job="corosync", instance="c:1", cluster="east", cluster_name="east", node_id="3", node="node3"}', values: 1x27 stale 1x30}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1", cluster="east"}', values: 3x27 stale 3x30}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x27 stale 0x30}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{severity="critical", alertstate="firing"}[8m])', eval_time: 8m}
 
@@ -502,10 +515,10 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
       - {series: 'corosync_votequorum_expected_votes{job="corosync", instance="a:1", cluster="east"}', values: 3x80}
-      - {series: 'corosync_votequorum_required_votes{job="corosync", instance="a:1", cluster="east"}', values: 2x80}
-      - {series: 'corosync_votequorum_present_votes{job="corosync", instance="a:1", cluster="east"}', values: 3x10 2x3 3x10 2x60}
       - {series: 'corosync_votequorum_margin_votes{job="corosync", instance="a:1", cluster="east"}', values: 1x10 0x3 1x10 0x60}
       - {series: 'corosync_votequorum_flag{job="corosync", instance="a:1", cluster="east", flag="two_node"}', values: 0x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x80}
+      - {series: 'corosync_quorum_at_risk{job="corosync", instance="a:1", cluster="east"}', values: 0x10 1x3 0x10 1x54}
     alert_rule_test:
       - {alertname: CorosyncQuorumAtRisk, eval_time: 3m15s}
       - alertname: CorosyncQuorumAtRisk
@@ -514,8 +527,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, cluster: east}
             exp_annotations:
               summary: The next failure may cost the cluster its quorum.
-              description: "Cluster east is quorate, but the next failure may cost it its quorum."
-              runbook_url: http://a:1/runbook#corosyncquorumatrisk
+              description: "Cluster east is quorate, but the next failure may cost it its quorum. Postpone reboots, and bring back the votes that corosync-quorumtool -s lacks."
 
   # The nodes have 1, 1 and 3 votes. In the cluster west, no node is missing; that it depends on node 3 is
   # intended.
@@ -526,17 +538,15 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
       - {series: 'corosync_members{job="corosync", instance="a:1", cluster="east"}', values: 3x10 2x70}
       - {series: 'corosync_votequorum_expected_votes{job="corosync", instance="a:1", cluster="east"}', values: 5x80}
-      - {series: 'corosync_votequorum_present_votes{job="corosync", instance="a:1", cluster="east"}', values: 5x10 4x70}
-      - {series: 'corosync_votequorum_required_votes{job="corosync", instance="a:1", cluster="east"}', values: 3x80}
       - {series: 'corosync_votequorum_margin_votes{job="corosync", instance="a:1", cluster="east"}', values: 2x10 1x70}
-      - {series: 'corosync_quorate_without_node{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 1x80}
-      - {series: 'corosync_quorate_without_node{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 0x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x80}
+      - {series: 'corosync_quorum_at_risk{job="corosync", instance="a:1", cluster="east"}', values: 0x10 1x69}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="west"}', values: 1x80}
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="west"}', values: 1x80}
       - {series: 'corosync_members{job="corosync", instance="b:1", cluster="west"}', values: 3x80}
       - {series: 'corosync_votequorum_expected_votes{job="corosync", instance="b:1", cluster="west"}', values: 5x80}
-      - {series: 'corosync_votequorum_present_votes{job="corosync", instance="b:1", cluster="west"}', values: 5x80}
-      - {series: 'corosync_quorate_without_node{job="corosync", instance="b:1", cluster="west", node_id="3", node="node3"}', values: 0x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="west"}', values: 0x80}
+      - {series: 'corosync_quorum_at_risk{job="corosync", instance="b:1", cluster="west"}', values: 0x80}
     alert_rule_test:
       - {alertname: CorosyncQuorumAtRisk, eval_time: 4m}
       - alertname: CorosyncQuorumAtRisk
@@ -545,8 +555,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, cluster: east}
             exp_annotations:
               summary: The next failure may cost the cluster its quorum.
-              description: "Cluster east is quorate, but the next failure may cost it its quorum."
-              runbook_url: http://a:1/runbook#corosyncquorumatrisk
+              description: "Cluster east is quorate, but the next failure may cost it its quorum. Postpone reboots, and bring back the votes that corosync-quorumtool -s lacks."
 
   # Of four nodes, two are left, and corosync has lowered the expected votes to two.
   - name: last_man_standing expects no more votes than there are
@@ -559,8 +568,9 @@ tests:
       - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 1x10 0x70}
       - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="4", node="node4"}', values: 1x10 0x70}
       - {series: 'corosync_votequorum_expected_votes{job="corosync", instance="a:1", cluster="east"}', values: 4x10 2x70}
-      - {series: 'corosync_votequorum_present_votes{job="corosync", instance="a:1", cluster="east"}', values: 4x10 2x70}
       - {series: 'corosync_votequorum_margin_votes{job="corosync", instance="a:1", cluster="east"}', values: 1x10 0x70}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x80}
+      - {series: 'corosync_quorum_at_risk{job="corosync", instance="a:1", cluster="east"}', values: 0x10 1x69}
     alert_rule_test:
       - {alertname: CorosyncQuorumAtRisk, eval_time: 4m}
       - alertname: CorosyncQuorumAtRisk
@@ -569,36 +579,20 @@ tests:
           - exp_labels: {severity: warning, job: corosync, cluster: east}
             exp_annotations:
               summary: The next failure may cost the cluster its quorum.
-              description: "Cluster east is quorate, but the next failure may cost it its quorum."
-              runbook_url: http://a:1/runbook#corosyncquorumatrisk
+              description: "Cluster east is quorate, but the next failure may cost it its quorum. Postpone reboots, and bring back the votes that corosync-quorumtool -s lacks."
 
-  # Of three nodes, one is missing. The device has two votes: without them, the other two are not enough. In the
-  # cluster west, the device does not vote on the node that reports this, so its six votes do not include the device.
+  # Of three nodes, one is missing, and the other two need the device. In the cluster west, they do not.
   - name: a quorum device has more votes than there are to spare
     interval: 15s
     input_series:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
-      - {series: 'corosync_members{job="corosync", instance="a:1", cluster="east"}', values: 2x80}
-      - {series: 'corosync_votequorum_expected_votes{job="corosync", instance="a:1", cluster="east"}', values: 5x80}
-      - {series: 'corosync_votequorum_present_votes{job="corosync", instance="a:1", cluster="east"}', values: 4x80}
-      - {series: 'corosync_votequorum_margin_votes{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
-      - {series: 'corosync_qdevice_votes{job="corosync", instance="a:1", cluster="east"}', values: 2x80}
-      - {series: 'corosync_qdevice_casting_vote{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 1x80}
-      - {series: 'corosync_qdevice_casting_vote{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 1x80}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="west"}', values: 1x80}
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="west"}', values: 1x80}
-      - {series: 'corosync_members{job="corosync", instance="b:1", cluster="west"}', values: 6x80}
-      - {series: 'corosync_votequorum_expected_votes{job="corosync", instance="b:1", cluster="west"}', values: 8x80}
-      - {series: 'corosync_votequorum_present_votes{job="corosync", instance="b:1", cluster="west"}', values: 6x80}
-      - {series: 'corosync_votequorum_margin_votes{job="corosync", instance="b:1", cluster="west"}', values: 1x80}
-      - {series: 'corosync_qdevice_votes{job="corosync", instance="b:1", cluster="west"}', values: 2x80}
-      - {series: 'corosync_qdevice_casting_vote{job="corosync", instance="b:1", cluster="west", node_id="1", node="node1"}', values: 0x80}
-      - {series: 'corosync_qdevice_casting_vote{job="corosync", instance="b:1", cluster="west", node_id="2", node="node2"}', values: 1x80}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x80}
-      - {series: 'corosync_local_node_id{job="corosync", instance="b:1", cluster="west"}', values: 1x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", cluster="west", node_id="1", node="node1"}', values: 0x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x80}
+      - {series: 'corosync_quorum_at_risk{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="west"}', values: 0x80}
+      - {series: 'corosync_quorum_at_risk{job="corosync", instance="b:1", cluster="west"}', values: 0x80}
     alert_rule_test:
       - {alertname: CorosyncQuorumAtRisk, eval_time: 1m}
       - alertname: CorosyncQuorumAtRisk
@@ -607,8 +601,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, cluster: east}
             exp_annotations:
               summary: The next failure may cost the cluster its quorum.
-              description: "Cluster east is quorate, but the next failure may cost it its quorum."
-              runbook_url: http://a:1/runbook#corosyncquorumatrisk
+              description: "Cluster east is quorate, but the next failure may cost it its quorum. Postpone reboots, and bring back the votes that corosync-quorumtool -s lacks."
 
   - name: no vote to spare, as ever, with two_node, with two nodes without it, or not quorate at all
     interval: 15s
@@ -616,24 +609,22 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="two_node"}', values: 1x80}
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="two_node"}', values: 1x80}
       - {series: 'corosync_votequorum_expected_votes{job="corosync", instance="a:1", cluster="two_node"}', values: 2x80}
-      - {series: 'corosync_votequorum_required_votes{job="corosync", instance="a:1", cluster="two_node"}', values: 1x80}
-      - {series: 'corosync_votequorum_present_votes{job="corosync", instance="a:1", cluster="two_node"}', values: 2x10 1x70}
       - {series: 'corosync_votequorum_margin_votes{job="corosync", instance="a:1", cluster="two_node"}', values: 1x10 0x70}
       - {series: 'corosync_votequorum_flag{job="corosync", instance="a:1", cluster="two_node", flag="two_node"}', values: 1x80}
       - {series: 'corosync_members{job="corosync", instance="a:1", cluster="two_node"}', values: 2x10 1x70}
-      - {series: 'corosync_quorate_without_node{job="corosync", instance="a:1", cluster="two_node", node_id="1", node="node1"}', values: 1x10 0x70}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="two_node"}', values: 0x80}
+      - {series: 'corosync_quorum_at_risk{job="corosync", instance="a:1", cluster="two_node"}', values: 0x80}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="two"}', values: 1x80}
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="two"}', values: 1x80}
       - {series: 'corosync_votequorum_expected_votes{job="corosync", instance="b:1", cluster="two"}', values: 2x80}
-      - {series: 'corosync_votequorum_required_votes{job="corosync", instance="b:1", cluster="two"}', values: 2x80}
-      - {series: 'corosync_votequorum_present_votes{job="corosync", instance="b:1", cluster="two"}', values: 2x80}
       - {series: 'corosync_votequorum_margin_votes{job="corosync", instance="b:1", cluster="two"}', values: 0x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="two"}', values: 0x80}
+      - {series: 'corosync_quorum_at_risk{job="corosync", instance="b:1", cluster="two"}', values: 0x80}
       - {series: 'corosync_up{job="corosync", instance="c:1", cluster="lost"}', values: 1x80}
       - {series: 'corosync_quorate{job="corosync", instance="c:1", cluster="lost"}', values: 0x80}
       - {series: 'corosync_votequorum_expected_votes{job="corosync", instance="c:1", cluster="lost"}', values: 3x80}
-      - {series: 'corosync_votequorum_required_votes{job="corosync", instance="c:1", cluster="lost"}', values: 2x80}
-      - {series: 'corosync_votequorum_present_votes{job="corosync", instance="c:1", cluster="lost"}', values: 1x80}
       - {series: 'corosync_votequorum_margin_votes{job="corosync", instance="c:1", cluster="lost"}', values: -1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="lost"}', values: _x7 20+15x73}
     alert_rule_test:
       - {alertname: CorosyncQuorumAtRisk, eval_time: 15m}
 
@@ -644,13 +635,14 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 0x80}
       - {series: 'corosync_votequorum_waiting_for_all{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 5+15x80}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1", cluster="east"}', values: 0x80}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x7 20+15x73}
       - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: 1x80}
       - {series: 'corosync_quorate{job="corosync", instance="c:1", cluster="east"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0x80}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="west"}', values: 1x80}
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="west"}', values: 0x16 1x60}
       - {series: 'corosync_votequorum_waiting_for_all{job="corosync", instance="b:1", cluster="west"}', values: 1x16 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="west"}', values: _x7 20+15x9 0x60 stale}
     alert_rule_test:
       - {alertname: CorosyncQuorumLost, eval_time: 10m}
       - {alertname: CorosyncWaitingForAll, eval_time: 4m}
@@ -660,7 +652,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
               summary: A node has enough votes, but gets no quorum until all votes are present.
-              description: "a:1 ( of cluster east) has waited for all votes for five minutes (wait_for_all)."
+              description: "a:1 ( of cluster east) has waited for all votes for five minutes (wait_for_all). Start the nodes that corosync-quorumtool -s does not list."
               runbook_url: http://a:1/runbook#corosyncwaitingforall
 
   - name: a two_node cluster whose link is cut, both nodes go on
@@ -676,19 +668,25 @@ tests:
       - {series: 'corosync_membership_last_change_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: 8000x20 9309x60}
       - {series: 'corosync_ring_leader_node_id{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
       - {series: 'corosync_ring_leader_node_id{job="corosync", instance="b:1", cluster="east"}', values: 1x20 2x60}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
-      - {series: 'corosync_local_node_id{job="corosync", instance="b:1", cluster="east"}', values: 2x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", cluster="east", node_id="2", node="node2"}', values: 0x80}
       - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 1x80}
       - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 1x20 0x60}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster="east", cluster_name="east", node_id="1", node="node1"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x80}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: _x21 7+15x59}
       - {series: 'corosync_node_member{job="corosync", instance="b:1", cluster="east", node_id="1", node="node1"}', values: 1x20 0x60}
       - {series: 'corosync_node_member{job="corosync", instance="b:1", cluster="east", node_id="2", node="node2"}', values: 1x80}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x80}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster="east", cluster_name="east", node_id="2", node="node2"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x80}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="b:1", cluster="east", node_id="1", node="node1"}', values: _x21 6+15x59}
       # Two other clusters have a host with the same name as its `instance`.
       - {series: 'corosync_up{job="corosync", instance="pve", cluster="north"}', values: 1x80}
       - {series: 'corosync_up{job="corosync", instance="pve", cluster="south"}', values: 1x80}
       - {series: 'corosync_ring_leader_node_id{job="corosync", instance="pve", cluster="north"}', values: 1x80}
+      - {series: 'up{job="corosync", instance="pve", cluster="north"}', values: 1x80}
       - {series: 'corosync_ring_leader_node_id{job="corosync", instance="pve", cluster="south"}', values: 2x80}
+      - {series: 'up{job="corosync", instance="pve", cluster="south"}', values: 1x80}
     alert_rule_test:
       - {alertname: CorosyncSplitBrain, eval_time: 5m15s}
       - alertname: CorosyncSplitBrain
@@ -697,8 +695,7 @@ tests:
           - exp_labels: {severity: critical, job: corosync, cluster: east}
             exp_annotations:
               summary: The cluster has split into parts that both have quorum. Shared data is in danger.
-              description: "2 nodes of cluster east have quorum, but other nodes with quorum count them as missing."
-              runbook_url: http://a:1/runbook#corosyncsplitbrain
+              description: "2 nodes of cluster east have quorum, but other nodes with quorum count them as missing. Unless fencing is under way, switch one part off before you repair the network."
 
   # The host of b dies. Its last sample, "quorate", remains until a scrape of it has failed.
   - name: a node dies between two scrapes, one a minute
@@ -709,9 +706,11 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x31 stale}
       - {series: 'corosync_local_node_id{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
-      - {series: 'corosync_local_node_id{job="corosync", instance="b:1", cluster="east"}', values: 2x31 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", cluster="east", node_id="2", node="node2"}', values: 0x31 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster="east", cluster_name="east", node_id="2", node="node2"}', values: 1x31 stale}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x31 stale}
       - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 1x24 0x60}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x80}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: _x25 5+10x55}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertname="CorosyncSplitBrain", alertstate="firing"}[13m])', eval_time: 13m}
 
@@ -724,13 +723,15 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x80}
       - {series: 'corosync_ring_leader_node_id{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
       - {series: 'corosync_ring_leader_node_id{job="corosync", instance="b:1", cluster="east"}', values: 2x80}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
-      - {series: 'corosync_local_node_id{job="corosync", instance="b:1", cluster="east"}', values: 2x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="alice"}', values: 0x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", cluster="east", node_id="2", node="bob"}', values: 0x80}
       # A node of each cluster is down, and a node in the other cluster has the same id.
       - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="2", node="adam"}', values: 0x80}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster="east", cluster_name="east", node_id="1", node="alice"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x80}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="a:1", cluster="east", node_id="2", node="adam"}', values: 5+15x80}
       - {series: 'corosync_node_member{job="corosync", instance="b:1", cluster="east", node_id="1", node="bea"}', values: 0x80}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster="east", cluster_name="east", node_id="2", node="bob"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x80}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="b:1", cluster="east", node_id="1", node="bea"}', values: 5+15x80}
     alert_rule_test:
       - {alertname: CorosyncSplitBrain, eval_time: 15m}
 
@@ -740,40 +741,40 @@ tests:
     input_series:
       - {series: 'corosync_up{job="corosync", instance="a1:1"}', values: 1x80}
       - {series: 'corosync_quorate{job="corosync", instance="a1:1"}', values: 1x80}
-      - {series: 'corosync_cluster_info{job="corosync", instance="a1:1", cluster_name="hacluster"}', values: 1x80}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a1:1"}', values: 0+15x80}
       - {series: 'corosync_membership_last_change_timestamp_seconds{job="corosync", instance="a1:1"}', values: -600x80}
       - {series: 'corosync_ring_leader_node_id{job="corosync", instance="a1:1"}', values: 1x80}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a1:1"}', values: 1x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a1:1", node_id="1", node="node1"}', values: 0x80}
       - {series: 'corosync_node_member{job="corosync", instance="a1:1", node_id="3", node="node3"}', values: 0x80}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a1:1", cluster_name="hacluster", node_id="1", node="node1"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a1:1"}', values: 0x80}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="a1:1", node_id="3", node="node3"}', values: 600+15x80}
       - {series: 'corosync_up{job="corosync", instance="a2:1"}', values: 1x80}
       - {series: 'corosync_quorate{job="corosync", instance="a2:1"}', values: 1x80}
-      - {series: 'corosync_cluster_info{job="corosync", instance="a2:1", cluster_name="hacluster"}', values: 1x80}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a2:1"}', values: 0+15x80}
       - {series: 'corosync_membership_last_change_timestamp_seconds{job="corosync", instance="a2:1"}', values: -600x80}
       - {series: 'corosync_ring_leader_node_id{job="corosync", instance="a2:1"}', values: 1x80}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a2:1"}', values: 2x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a2:1", node_id="2", node="node2"}', values: 0x80}
       - {series: 'corosync_node_member{job="corosync", instance="a2:1", node_id="3", node="node3"}', values: 0x80}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a2:1", cluster_name="hacluster", node_id="2", node="node2"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a2:1"}', values: 0x80}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="a2:1", node_id="3", node="node3"}', values: 600+15x80}
       - {series: 'corosync_up{job="corosync", instance="b2:1"}', values: 1x80}
       - {series: 'corosync_quorate{job="corosync", instance="b2:1"}', values: 1x80}
-      - {series: 'corosync_cluster_info{job="corosync", instance="b2:1", cluster_name="hacluster"}', values: 1x80}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b2:1"}', values: 0+15x80}
       - {series: 'corosync_membership_last_change_timestamp_seconds{job="corosync", instance="b2:1"}', values: -600x80}
       - {series: 'corosync_ring_leader_node_id{job="corosync", instance="b2:1"}', values: 2x80}
-      - {series: 'corosync_local_node_id{job="corosync", instance="b2:1"}', values: 2x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b2:1", node_id="2", node="node2"}', values: 0x80}
       - {series: 'corosync_node_member{job="corosync", instance="b2:1", node_id="1", node="node1"}', values: 0x80}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b2:1", cluster_name="hacluster", node_id="2", node="node2"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b2:1"}', values: 0x80}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="b2:1", node_id="1", node="node1"}', values: 600+15x80}
       - {series: 'corosync_up{job="corosync", instance="b3:1"}', values: 1x80}
       - {series: 'corosync_quorate{job="corosync", instance="b3:1"}', values: 1x80}
-      - {series: 'corosync_cluster_info{job="corosync", instance="b3:1", cluster_name="hacluster"}', values: 1x80}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b3:1"}', values: 0+15x80}
       - {series: 'corosync_membership_last_change_timestamp_seconds{job="corosync", instance="b3:1"}', values: -600x80}
       - {series: 'corosync_ring_leader_node_id{job="corosync", instance="b3:1"}', values: 2x80}
-      - {series: 'corosync_local_node_id{job="corosync", instance="b3:1"}', values: 3x80}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b3:1", node_id="3", node="node3"}', values: 0x80}
       - {series: 'corosync_node_member{job="corosync", instance="b3:1", node_id="1", node="node1"}', values: 0x80}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b3:1", cluster_name="hacluster", node_id="3", node="node3"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b3:1"}', values: 0x80}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="b3:1", node_id="1", node="node1"}', values: 600+15x80}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertname="CorosyncSplitBrain"}[15m])', eval_time: 15m}
       - expr: instance:corosync_quorate_and_missed:timestamp_seconds
@@ -794,8 +795,6 @@ tests:
       - {series: 'corosync_ring_leader_node_id{job="corosync", instance="b:1", cluster="east"}', values: 1x40}
       - {series: 'corosync_votequorum_expected_votes{job="corosync", instance="a:1", cluster="east"}', values: 3x40}
       - {series: 'corosync_votequorum_expected_votes{job="corosync", instance="b:1", cluster="east"}', values: 3x5 4x35}
-      - {series: 'corosync_votequorum_highest_expected_votes{job="corosync", instance="a:1", cluster="east"}', values: 3x40}
-      - {series: 'corosync_votequorum_highest_expected_votes{job="corosync", instance="b:1", cluster="east"}', values: 3x5 4x35}
       - {series: 'corosync_up{job="corosync", instance="c:1", cluster="west"}', values: 1x40}
       - {series: 'corosync_up{job="corosync", instance="d:1", cluster="west"}', values: 1x40}
       - {series: 'corosync_ring_leader_node_id{job="corosync", instance="c:1", cluster="west"}', values: 1x40}
@@ -808,7 +807,6 @@ tests:
       - {series: 'corosync_ring_leader_node_id{job="corosync", instance="f:1", cluster="north"}', values: 1x5 2x35}
       - {series: 'corosync_votequorum_expected_votes{job="corosync", instance="e:1", cluster="north"}', values: 3x5 2x35}
       - {series: 'corosync_votequorum_expected_votes{job="corosync", instance="f:1", cluster="north"}', values: 3x40}
-      - {series: 'corosync_votequorum_highest_expected_votes{job="corosync", instance="e:1", cluster="north"}', values: 3x40}
     alert_rule_test:
       - {alertname: CorosyncExpectedVotesDiffer, eval_time: 15m}
       - alertname: CorosyncExpectedVotesDiffer
@@ -817,8 +815,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, cluster: east}
             exp_annotations:
               summary: The nodes expect different numbers of votes.
-              description: "The nodes of cluster east expect 2 different numbers of votes."
-              runbook_url: http://a:1/runbook#corosyncexpectedvotesdiffer
+              description: "The nodes of cluster east expect 2 different numbers of votes. Compare corosync-quorumtool -s and corosync.conf on all nodes."
 
   - name: a node was forgotten as corosync.conf was copied
     interval: 1m
@@ -837,8 +834,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, cluster: east}
             exp_annotations:
               summary: The nodes run different versions of corosync.conf.
-              description: "config_version differs by up to 2 between the nodes of cluster east."
-              runbook_url: http://a:1/runbook#corosyncconfigversionsdiffer
+              description: "config_version differs by up to 2 between the nodes of cluster east. Give all nodes the newest corosync.conf, and reload."
 
   - name: a node cannot apply the new corosync.conf, and another one can after four minutes
     interval: 1m
@@ -855,7 +851,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
               summary: Corosync could not apply the new corosync.conf, and may not start with it.
-              description: "Corosync on a:1 of cluster east reported an error when it last reloaded corosync.conf. Its log says why."
+              description: "Corosync on a:1 of cluster east reported an error when it last reloaded corosync.conf. Do not restart it. Correct what its log names, and reload."
               runbook_url: http://a:1/runbook#corosyncreloadfailed
 
   # c is the only node of its cluster, so there is no other node to compare it with.
@@ -876,8 +872,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, cluster: east}
             exp_annotations:
               summary: The nodes run with different configurations.
-              description: "The nodes of cluster east run with 2 different configurations."
-              runbook_url: http://a:1/runbook#corosyncconfigsdiffer
+              description: "The nodes of cluster east run with 2 different configurations. Compare corosync_config_checksum and corosync_votequorum_flag to find the node that differs."
 
   - name: the quorum device votes on node1 only; and a cluster that has none
     interval: 1m
@@ -896,8 +891,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, cluster: east, node_id: "2", node: node2}
             exp_annotations:
               summary: The quorum device's vote is missing on a node.
-              description: "node2 of cluster east does not cast the quorum device's vote."
-              runbook_url: http://a:1/runbook#corosyncqdevicenotvoting
+              description: "node2 of cluster east does not cast the quorum device's vote. Run corosync-qdevice-tool -sv there."
 
   # On Debian with pcs, corosync does not start at boot. An exporter that has never connected since its
   # start knows neither the cluster nor its nodes.
@@ -906,37 +900,28 @@ tests:
     input_series:
       - {series: 'up{job="corosync", instance="a:1"}', values: 1x40 0x8 1x150}
       - {series: 'corosync_up{job="corosync", instance="a:1"}', values: 1x40 stale _x7 0x150}
-      - {series: 'corosync_cluster_info{job="corosync", instance="a:1", cluster_name="prod", provider="corosync_votequorum"}', values: 1x40 stale}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a:1"}', values: 1x40 stale}
       - {series: 'corosync_quorate{job="corosync", instance="a:1"}', values: 1x40 stale}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1"}', values: 0x40 stale}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1"}', values: 1x40 stale}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1"}', values: 1x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", node_id="1", node="node1"}', values: 0x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", node_id="2", node="node2"}', values: 0x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", node_id="3", node="node3"}', values: 0x40 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster_name="prod", node_id="1", node="node1"}', values: 1x40 stale _x7 1x150}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1"}', values: 3x40 stale _x7 3x150}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1"}', values: 0x40 stale _x7 3+15x150}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1"}', values: 0x40 stale}
       - {series: 'up{job="corosync", instance="b:1"}', values: 1x40 0x8 1x150}
       - {series: 'corosync_up{job="corosync", instance="b:1"}', values: 1x40 stale _x7 0x150}
-      - {series: 'corosync_cluster_info{job="corosync", instance="b:1", cluster_name="prod", provider="corosync_votequorum"}', values: 1x40 stale}
-      - {series: 'corosync_local_node_id{job="corosync", instance="b:1"}', values: 2x40 stale}
       - {series: 'corosync_quorate{job="corosync", instance="b:1"}', values: 1x40 stale}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1"}', values: 0x40 stale}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1"}', values: 1x40 stale}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1"}', values: 1x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", node_id="1", node="node1"}', values: 0x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", node_id="2", node="node2"}', values: 0x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", node_id="3", node="node3"}', values: 0x40 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster_name="prod", node_id="2", node="node2"}', values: 1x40 stale _x7 1x150}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1"}', values: 3x40 stale _x7 3x150}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1"}', values: 0x40 stale _x7 3+15x150}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1"}', values: 0x40 stale}
       - {series: 'up{job="corosync", instance="c:1"}', values: 1x40 0x8 1x150}
       - {series: 'corosync_up{job="corosync", instance="c:1"}', values: 1x40 stale _x7 0x150}
-      - {series: 'corosync_cluster_info{job="corosync", instance="c:1", cluster_name="prod", provider="corosync_votequorum"}', values: 1x40 stale}
-      - {series: 'corosync_local_node_id{job="corosync", instance="c:1"}', values: 3x40 stale}
       - {series: 'corosync_quorate{job="corosync", instance="c:1"}', values: 1x40 stale}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="c:1"}', values: 0x40 stale}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="c:1"}', values: 1x40 stale}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="c:1"}', values: 1x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="c:1", node_id="1", node="node1"}', values: 0x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="c:1", node_id="2", node="node2"}', values: 0x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="c:1", node_id="3", node="node3"}', values: 0x40 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="c:1", cluster_name="prod", node_id="3", node="node3"}', values: 1x40 stale _x7 1x150}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1"}', values: 3x40 stale _x7 3x150}
+      - {series: 'corosync_down_seconds{job="corosync", instance="c:1"}', values: 0x40 stale _x7 3+15x150}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1"}', values: 0x40 stale}
     promql_expr_test:
       - expr: group by (cluster, severity) (ALERTS{alertname="CorosyncClusterQuorumLost", alertstate="firing"})
         eval_time: 10m
@@ -954,37 +939,28 @@ tests:
     input_series:
       - {series: 'up{job="corosync", instance="a:1"}', values: 1x40 0x8 1x150}
       - {series: 'corosync_up{job="corosync", instance="a:1"}', values: 1x40 stale _x7 0x150}
-      - {series: 'corosync_cluster_info{job="corosync", instance="a:1", cluster_name="prod", provider="corosync_votequorum"}', values: 1x40 stale}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a:1"}', values: 1x40 stale}
       - {series: 'corosync_quorate{job="corosync", instance="a:1"}', values: 1x30 0x9 stale}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1"}', values: 0x30 7+15x9 stale}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="a:1"}', values: 1x30 2x9 stale}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1"}', values: 1x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", node_id="1", node="node1"}', values: 0x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", node_id="2", node="node2"}', values: 0x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", node_id="3", node="node3"}', values: 0x40 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster_name="prod", node_id="1", node="node1"}', values: 1x40 stale _x7 1x150}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1"}', values: 3x40 stale _x7 3x150}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1"}', values: 0x40 stale _x7 3+15x150}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1"}', values: 0x30 7+15x9 stale}
       - {series: 'up{job="corosync", instance="b:1"}', values: 1x40 0x8 1x150}
       - {series: 'corosync_up{job="corosync", instance="b:1"}', values: 1x40 stale _x7 0x150}
-      - {series: 'corosync_cluster_info{job="corosync", instance="b:1", cluster_name="prod", provider="corosync_votequorum"}', values: 1x40 stale}
-      - {series: 'corosync_local_node_id{job="corosync", instance="b:1"}', values: 2x40 stale}
       - {series: 'corosync_quorate{job="corosync", instance="b:1"}', values: 1x30 0x9 stale}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1"}', values: 0x30 7+15x9 stale}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="b:1"}', values: 1x30 2x9 stale}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1"}', values: 1x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", node_id="1", node="node1"}', values: 0x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", node_id="2", node="node2"}', values: 0x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", node_id="3", node="node3"}', values: 0x40 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster_name="prod", node_id="2", node="node2"}', values: 1x40 stale _x7 1x150}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1"}', values: 3x40 stale _x7 3x150}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1"}', values: 0x40 stale _x7 3+15x150}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1"}', values: 0x30 7+15x9 stale}
       - {series: 'up{job="corosync", instance="c:1"}', values: 1x40 0x8 1x150}
       - {series: 'corosync_up{job="corosync", instance="c:1"}', values: 1x40 stale _x7 0x150}
-      - {series: 'corosync_cluster_info{job="corosync", instance="c:1", cluster_name="prod", provider="corosync_votequorum"}', values: 1x40 stale}
-      - {series: 'corosync_local_node_id{job="corosync", instance="c:1"}', values: 3x40 stale}
       - {series: 'corosync_quorate{job="corosync", instance="c:1"}', values: 1x30 0x9 stale}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="c:1"}', values: 0x30 7+15x9 stale}
-      - {series: 'corosync_quorum_changes_total{job="corosync", instance="c:1"}', values: 1x30 2x9 stale}
-      - {series: 'corosync_exporter_connects_total{job="corosync", instance="c:1"}', values: 1x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="c:1", node_id="1", node="node1"}', values: 0x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="c:1", node_id="2", node="node2"}', values: 0x40 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="c:1", node_id="3", node="node3"}', values: 0x40 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="c:1", cluster_name="prod", node_id="3", node="node3"}', values: 1x40 stale _x7 1x150}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1"}', values: 3x40 stale _x7 3x150}
+      - {series: 'corosync_down_seconds{job="corosync", instance="c:1"}', values: 0x40 stale _x7 3+15x150}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1"}', values: 0x30 7+15x9 stale}
     promql_expr_test:
       - expr: group by (cluster, severity) (ALERTS{alertname="CorosyncClusterQuorumLost", alertstate="firing"})
         eval_time: 7m
@@ -1010,18 +986,16 @@ tests:
     input_series:
       - {series: 'up{job="corosync", instance="a:1"}', values: 1x200}
       - {series: 'corosync_up{job="corosync", instance="a:1"}', values: 1x20 0x20 1x160}
-      - {series: 'corosync_cluster_info{job="corosync", instance="a:1", cluster_name="prod", provider=""}', values: 1x200}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a:1"}', values: 1x200}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="a:1", source="cmap"}', values: 2x20 9+15x20 2x160}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", node_id="1", node="node1"}', values: 0x200}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", node_id="2", node="node2"}', values: 0x200}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster_name="prod", node_id="1", node="node1"}', values: 1x202}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1"}', values: 2x202}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1"}', values: 0x20 7+15x20 0x160}
       - {series: 'up{job="corosync", instance="b:1"}', values: 1x200}
       - {series: 'corosync_up{job="corosync", instance="b:1"}', values: 1x20 0x20 1x160}
-      - {series: 'corosync_cluster_info{job="corosync", instance="b:1", cluster_name="prod", provider=""}', values: 1x200}
-      - {series: 'corosync_local_node_id{job="corosync", instance="b:1"}', values: 2x200}
       - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="b:1", source="cmap"}', values: 2x20 9+15x20 2x160}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", node_id="1", node="node1"}', values: 0x200}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="b:1", node_id="2", node="node2"}', values: 0x200}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster_name="prod", node_id="2", node="node2"}', values: 1x202}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1"}', values: 2x202}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1"}', values: 0x20 7+15x20 0x160}
     promql_expr_test:
       - expr: group by (cluster, severity) (ALERTS{alertname="CorosyncClusterQuorumLost", alertstate="firing"})
         eval_time: 8m
@@ -1049,5 +1023,4 @@ tests:
           - exp_labels: {severity: warning, job: corosync, cluster: east}
             exp_annotations:
               summary: The nodes run with different configurations.
-              description: "The nodes of cluster east run with 2 different configurations."
-              runbook_url: http://a:1/runbook#corosyncconfigsdiffer
+              description: "The nodes of cluster east run with 2 different configurations. Compare corosync_config_checksum and corosync_votequorum_flag to find the node that differs."

@@ -5,21 +5,20 @@ rule_files:
   - ../../deploy/prometheus/corosync.alerts.rules.yml
 evaluation_interval: 1m
 group_eval_order:
-  [corosync-names, corosync-clusters, corosync-exporter, corosync-quorum, corosync-membership,
-   corosync-links, corosync-totem, corosync-resets]
+  [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
 
 tests:
   - name: one of three machines is reset after it has lost quorum
     interval: 1m
     input_series:
       - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="1", node="node1"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="2", node="node2"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="3", node="node3"}', values: 0x95}
+      - {series: 'corosync_nodes{job="corosync", instance="z:1", cluster="east"}', values: 3x95}
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x90}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x90}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x3 61.5x90}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 170x90}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: _x3 3x90}
     alert_rule_test:
       - {alertname: CorosyncHostReset, eval_time: 2m}
       - {alertname: CorosyncHostReset, eval_time: 3m}
@@ -30,8 +29,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, quorum: lost}
             exp_annotations:
               summary: A machine stopped without a shutdown, and has booted again.
-              description: "a:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:01 +0000 UTC. It had lost quorum before. What it saw: http://a:1/api/v1/report"
-              runbook_url: http://a:1/runbook#corosynchostreset
+              description: "a:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:01 +0000 UTC. It had lost quorum before. Read what it saw in /api/v1/report on its exporter."
       - {<<: *reset, eval_time: 62m}
       - {alertname: CorosyncHostReset, eval_time: 66m}
       - {alertname: CorosyncClusterReset, eval_time: 5m}
@@ -40,18 +38,17 @@ tests:
     interval: 1m
     input_series:
       - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="1", node="node1"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="2", node="node2"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="3", node="node3"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="4", node="node4"}', values: 0x95}
+      - {series: 'corosync_nodes{job="corosync", instance="z:1", cluster="east"}', values: 4x95}
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x90}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x90}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="held"}', values: _x3 61x90}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 170x90}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: _x3 4x90}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x3 1x90}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x3 180+60x90}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="unknown"}', values: _x3 62x90}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x3 170x90}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: _x3 4x90}
     alert_rule_test:
       - {alertname: CorosyncClusterReset, eval_time: 5m}
       - alertname: CorosyncHostReset
@@ -60,29 +57,27 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, quorum: held}
             exp_annotations:
               summary: A machine stopped without a shutdown, and has booted again.
-              description: "a:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:01 +0000 UTC. It had quorum at its last entry. What it saw: http://a:1/api/v1/report"
-              runbook_url: http://a:1/runbook#corosynchostreset
+              description: "a:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:01 +0000 UTC. It had quorum at its last entry. Read what it saw in /api/v1/report on its exporter."
           - exp_labels: {severity: warning, job: corosync, instance: "b:1", cluster: east, quorum: unknown}
             exp_annotations:
               summary: A machine stopped without a shutdown, and has booted again.
-              description: "b:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:02 +0000 UTC. It is unknown whether it had quorum. What it saw: http://b:1/api/v1/report"
-              runbook_url: http://b:1/runbook#corosynchostreset
+              description: "b:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:02 +0000 UTC. It is unknown whether it had quorum. Read what it saw in /api/v1/report on its exporter."
 
   - name: the exporters restart a day after the resets
     interval: 1m
     input_series:
       - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="1", node="node1"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="2", node="node2"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="3", node="node3"}', values: 0x95}
+      - {series: 'corosync_nodes{job="corosync", instance="z:1", cluster="east"}', values: 3x95}
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x9}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x9}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x3 -86400x9}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 -86300x9}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: _x3 3x9}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x3 1x9}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x3 180+60x9}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="lost"}', values: _x3 -86400x9}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x3 -86300x9}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: _x3 3x9}
     alert_rule_test:
       - {alertname: CorosyncHostReset, eval_time: 6m}
       - {alertname: CorosyncClusterReset, eval_time: 6m}
@@ -91,10 +86,9 @@ tests:
     interval: 1m
     input_series:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x9}
-      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x9}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 -99999989 240+60x8}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x3 61x9}
-      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 -99999999x9}
-      - {series: 'corosync_host_resets_total{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: 0 stale _ 1x9}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 -99999999 170x8}
     alert_rule_test:
       - {<<: *reset, eval_time: 6m}
 
@@ -102,21 +96,26 @@ tests:
     interval: 1m
     input_series:
       - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="1", node="node1"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="2", node="node2"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="3", node="node3"}', values: 0x95}
+      - {series: 'up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
+      - {series: 'corosync_nodes{job="corosync", instance="z:1", cluster="east"}', values: 3x95}
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x90}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x90}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x3 61x90}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 170x90}
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x90}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: _x3 3x90}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x4 1x90}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x4 240+60x90}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="lost"}', values: _x4 63x90}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x4 230x90}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: _x4 1x90}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: _x4 3x90}
       - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: _x14 1x90}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x14 840+60x90}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="c:1", cluster="east", quorum="lost"}', values: _x14 62x90}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x14 830x90}
+      - {series: 'up{job="corosync", instance="c:1", cluster="east"}', values: _x14 1x90}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1", cluster="east"}', values: _x14 3x90}
     alert_rule_test:
       - {alertname: CorosyncClusterReset, eval_time: 3m}
       - &cluster
@@ -126,8 +125,7 @@ tests:
           - exp_labels: {severity: critical, job: corosync, cluster: east}
             exp_annotations:
               summary: Most nodes of a cluster stopped without a shutdown, so its services were interrupted.
-              description: Within ten minutes, 2 of the nodes of cluster east stopped without a shutdown. They have booted again.
-              runbook_url: http://a:1/runbook#corosyncclusterreset
+              description: "Within ten minutes, 2 of the nodes of cluster east stopped without a shutdown. They have booted again. Check that all services run, then read /api/v1/report on each exporter."
       - {alertname: CorosyncClusterReset, eval_time: 81m}
     promql_expr_test:
       # No node's alert outlasts the one that inhibits it.
@@ -138,17 +136,17 @@ tests:
     interval: 1m
     input_series:
       - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="1", node="node1"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="2", node="node2"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="3", node="node3"}', values: 0x95}
+      - {series: 'corosync_nodes{job="corosync", instance="z:1", cluster="east"}', values: 3x95}
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x20}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x20}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x3 61x20}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 170x20}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: _x3 3x20}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x14 1x9}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x14 840+60x9}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="lost"}', values: _x14 721x9}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x14 830x9}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: _x14 3x9}
     alert_rule_test:
       - {alertname: CorosyncClusterReset, eval_time: 16m}
 
@@ -156,21 +154,22 @@ tests:
     interval: 1m
     input_series:
       - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="1", node="node1"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="2", node="node2"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="3", node="node3"}', values: 0x95}
+      - {series: 'corosync_nodes{job="corosync", instance="z:1", cluster="east"}', values: 3x95}
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x20}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x20}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x3 61x20}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 170x20}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: _x3 3x20}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x12 1x9}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x12 720+60x9}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="lost"}', values: _x12 601x9}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x12 710x9}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: _x12 3x9}
       - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: _x1 1x20}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x1 60+60x20}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="c:1", cluster="east", quorum="lost"}', values: _x1 -1800x20}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x1 -1700x20}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1", cluster="east"}', values: _ 3x20}
     alert_rule_test:
       - {<<: *cluster, eval_time: 13m}
 
@@ -178,23 +177,26 @@ tests:
     interval: 1m
     input_series:
       - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="1", node="node1"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="2", node="node2"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="3", node="node3"}', values: 0x95}
+      - {series: 'corosync_nodes{job="corosync", instance="z:1", cluster="east"}', values: 3x95}
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x1 1x9}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x1 60+60x9}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x1 -1800x9}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x1 -1700x9}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: _ 3x9}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x1 1x9}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x1 60+60x9}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="lost"}', values: _x1 -1790x9}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x1 -1700x9}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: _ 3x9}
       - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: _x1 1x9}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x1 60+60x9}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="c:1", cluster="east", quorum="lost"}', values: _x1 10x9}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x1 50x9}
-    alert_rule_test:
-      - {<<: *cluster, eval_time: 3m}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1", cluster="east"}', values: _ 3x9}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="CorosyncHostReset"}', value: 3}]
 
   - name: both machines are reset, and corosync does not start
     interval: 1m
@@ -205,10 +207,14 @@ tests:
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x1 60+60x9}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x1 1x9}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x1 50x9}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: _ 3+60x9}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x1 0x9}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x1 60+60x9}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="lost"}', values: _x1 1x9}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x1 50x9}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1", cluster="east"}', values: _ 3+60x9}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: _x1 2x9}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: _x1 2x9}
     alert_rule_test:
       - {<<: *cluster, eval_time: 3m}
 
@@ -216,13 +222,12 @@ tests:
     interval: 1m
     input_series:
       - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="1", node="node1"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="2", node="node2"}', values: 0x95}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="z:1", cluster="east", node_id="3", node="node3"}', values: 0x95}
+      - {series: 'corosync_nodes{job="corosync", instance="z:1", cluster="east"}', values: 3x95}
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x9}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x9}
       - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x3 61x9}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 170x9}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: _x3 3x9}
       - {series: 'up{job="corosync", instance="x:1", cluster="west"}', values: 1x12}
       - {series: 'up{job="corosync", instance="y:1", cluster="west"}', values: 1x12}
       - {series: 'corosync_up{job="corosync", instance="x:1", cluster="west"}', values: _x3 1x9}
@@ -255,10 +260,50 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
               summary: The exporter cannot write its record, so a reset of this machine would leave no evidence.
-              description: "For five minutes, the record on a:1 of cluster east has not reached the disk in time, or not at all."
+              description: "For five minutes, the record on a:1 of cluster east has not reached the disk in time, or not at all. Check whether that disk is full, read-only or stalled."
               runbook_url: http://a:1/runbook#corosyncstoragefails
           - exp_labels: {severity: warning, job: corosync, instance: "b:1", cluster: east}
             exp_annotations:
               summary: The exporter cannot write its record, so a reset of this machine would leave no evidence.
-              description: "For five minutes, the record on b:1 of cluster east has not reached the disk in time, or not at all."
+              description: "For five minutes, the record on b:1 of cluster east has not reached the disk in time, or not at all. Check whether that disk is full, read-only or stalled."
               runbook_url: http://b:1/runbook#corosyncstoragefails
+
+  # Only the watchdog of a tells. Alertmanager does not inhibit an alert with the label `resets`.
+  - name: both machines are reset, and a twice more
+    interval: 1m
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x5 stale 1x20}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: _x3 2x5 stale 2x20}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 180+60x40}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x3 61x5 stale 520x20}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 170x5 stale 590x20}
+      - {series: 'corosync_host_resets_in_a_row{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x5 stale 2x1 stale 3x17}
+      - {series: 'corosync_host_last_reset_by_watchdog{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x5 stale 1x1 stale}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x3 1x30}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x3 180+60x30}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="lost"}', values: _x3 62x30}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x3 170x30}
+      - {series: 'corosync_host_resets_in_a_row{job="corosync", instance="b:1", cluster="east"}', values: _x3 1x30}
+    alert_rule_test:
+      - {<<: *cluster, eval_time: 13m}
+      - alertname: CorosyncHostReset
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, quorum: lost, by: watchdog}
+            exp_annotations:
+              summary: A machine stopped without a shutdown, and has booted again.
+              description: "a:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:01 +0000 UTC. Its watchdog reset it. It had lost quorum before. Read what it saw in /api/v1/report on its exporter."
+          - exp_labels: {severity: warning, job: corosync, instance: "b:1", cluster: east, quorum: lost}
+            exp_annotations:
+              summary: A machine stopped without a shutdown, and has booted again.
+              description: "b:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:02 +0000 UTC. It had lost quorum before. Read what it saw in /api/v1/report on its exporter."
+          - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, quorum: lost, by: watchdog, resets: "2"}
+            exp_annotations:
+              summary: A machine stopped without a shutdown again, and may be in a fence loop.
+              description: "a:1 ( of cluster east) has stopped without a shutdown 2 times in a row. The last time, its watchdog reset it. Keep it out of the cluster, and read /api/v1/report on its exporter."
+    promql_expr_test:
+      - expr: group by (instance, by, resets) (ALERTS{alertname="CorosyncHostReset", alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{instance="a:1", resets="3"}', value: 1}
+          - {labels: '{instance="b:1"}', value: 1}

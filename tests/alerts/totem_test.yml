@@ -5,8 +5,8 @@ rule_files:
   - ../../deploy/prometheus/corosync.alerts.rules.yml
 evaluation_interval: 15s
 group_eval_order:
-  [corosync-names, corosync-clusters, corosync-exporter, corosync-quorum, corosync-membership,
-   corosync-links, corosync-totem]
+  [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
 
 tests:
   - name: a loses the token every five minutes, b but twice, and often while a ring forms
@@ -25,7 +25,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, phase: operational}
             exp_annotations:
               summary: Corosync keeps losing its token, so the nodes must form new memberships.
-              description: "Corosync on a:1 of cluster east lost the token about 5 times in half an hour."
+              description: "Corosync on a:1 of cluster east lost the token about 5 times in half an hour. Look on the status pages for links that flap, and for pauses."
               runbook_url: http://a:1/runbook#corosynctokenlosses
 
   # a resends 30 of 600 messages a minute, b resends 30 of 6000. c resends one of two, but it sends almost
@@ -54,7 +54,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
               summary: Corosync's messages get lost on the network and are sent again.
-              description: "Corosync on a:1 of cluster east resends 0.5 messages a second."
+              description: "Corosync on a:1 of cluster east resends 0.5 messages a second. Look for lost packets with ping -s 1400 between the nodes."
               runbook_url: http://a:1/runbook#corosyncretransmits
 
   # Its target gets the label `cluster` in the meantime.
@@ -78,7 +78,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
               summary: Corosync's messages get lost on the network and are sent again.
-              description: "Corosync on a:1 of cluster east resends 2.0 messages a second."
+              description: "Corosync on a:1 of cluster east resends 2.0 messages a second. Look for lost packets with ping -s 1400 between the nodes."
               runbook_url: http://a:1/runbook#corosyncretransmits
 
   # The first pause in the series; and an old one that appears again after a reconnection.
@@ -102,8 +102,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
               summary: Corosync got no CPU time for so long that the cluster nearly lost the node.
-              description: "Corosync on a:1 of cluster east got no CPU time for 1.345s within the last 15 minutes."
-              runbook_url: http://a:1/runbook#corosyncschedulingpauses
+              description: "Corosync on a:1 of cluster east got no CPU time for 1.345s within the last 15 minutes. Look for a snapshot, a migration or swapping at that time."
 
   - name: a firewall; and one that was open again at once
     interval: 15s
@@ -120,5 +119,4 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
               summary: Corosync cannot form a membership and suspects a firewall or the network interface.
-              description: "Corosync on a:1 of cluster east reports a broken network."
-              runbook_url: http://a:1/runbook#corosyncnetworkfault
+              description: "Corosync on a:1 of cluster east reports a broken network. Check that its firewall passes the UDP ports 5405 and up."

@@ -5,8 +5,8 @@ rule_files:
   - ../../deploy/prometheus/corosync.alerts.rules.yml
 evaluation_interval: 15s
 group_eval_order:
-  [corosync-names, corosync-clusters, corosync-exporter, corosync-quorum, corosync-membership,
-   corosync-links, corosync-totem]
+  [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
 
 tests:
   - name: no exporter answers from 2:00 to 4:30
@@ -22,8 +22,7 @@ tests:
           - exp_labels: {severity: critical, job: corosync, cluster: east}
             exp_annotations:
               summary: No exporter of the cluster reports a running corosync, and not all answer.
-              description: No exporter of cluster east reports a running corosync. Some or all do not answer.
-              runbook_url: http://NODE:10056/runbook#corosyncexporterdown
+              description: "No exporter of cluster east reports a running corosync, and some or all do not answer. Run corosync-quorumtool -s on a node: the network may have failed for corosync, too."
 
   - name: no exporter answers for a minute
     interval: 15s
@@ -39,6 +38,8 @@ tests:
     input_series:
       - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x7 0x11 1x30}
       - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x18 0x11 1x30}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x7 stale _x11 1x30}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x18 stale _x11 1x30}
     promql_expr_test:
       - expr: count_over_time(ALERTS{alertname="CorosyncExporterDown", severity="critical", alertstate="firing"}[10m])
         eval_time: 10m
@@ -67,9 +68,9 @@ tests:
       - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x7 0x9 1x30}
       - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x7 0x40}
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x7 stale _x9 0x30}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a:1", cluster="east"}', values: 1x7 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 1x7 stale}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 1x7 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster="east", cluster_name="east", node_id="1", node="node1"}', values: 1x7 stale _x9 1x30}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 2x7 stale _x9 2x30}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x7 stale _x9 3+15x30}
     promql_expr_test:
       - expr: count_over_time(ALERTS{alertname="CorosyncExporterDown", severity="critical", alertstate="firing"}[10m])
         eval_time: 10m
@@ -81,9 +82,9 @@ tests:
       - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x48}
       - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x3 0x44}
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x11 0x11 1x24}
-      - {series: 'corosync_local_node_id{job="corosync", instance="a:1", cluster="east"}', values: 1x48}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 1x48}
-      - {series: 'corosync_node_joins_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 1x48}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster="east", cluster_name="east", node_id="1", node="node1"}', values: 1x48}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 2x48}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x11 3+15x11 0x24}
     promql_expr_test:
       - expr: count_over_time(ALERTS{alertname="CorosyncExporterDown", severity="critical", alertstate="firing"}[10m])
         eval_time: 10m

@@ -28,8 +28,7 @@ EXAMPLES = pathlib.Path(__file__).resolve().parents[2] / 'deploy' / 'prometheus'
 # they would delay each other.
 CLUSTERS = 6
 
-# The longest wait after a cluster's start until Prometheus knows it (three scrapes of each node, and three
-# evaluations), and no alert is pending.
+# The longest wait after a cluster's start until Prometheus has known it for a minute, and no alert is pending.
 WELL_SECONDS = 120
 
 # The ages of the samples that are added to Prometheus's storage: around one hour. Prometheus looks for
@@ -73,6 +72,7 @@ class Watch:
         self._over = threading.Event()  # set if the outcomes are no longer needed
         self._lock = threading.Lock()
         self._targets = {}  # {cluster's name: its targets}
+        self._labels = {}  # of all targets
         self._number = 0
 
         directory = work / 'prometheus'
@@ -91,9 +91,19 @@ class Watch:
             routes = changed
         alerts = Alertmanager(self._tower.command, routes, work, self._receivers)
         cleanup.callback(alerts.stop)
-        self._prometheus = prometheus.Prometheus(
-            self._tower.holder, self._tower.command, self._file)
-        cleanup.callback(self._prometheus.stop)
+        self._start_prometheus()
+        cleanup.callback(lambda: self._prometheus.stop())
+
+    def _start_prometheus(self):
+        self._prometheus = prometheus.Prometheus(self._tower.holder, self._tower.command, self._file)
+
+    def _restart_with_a_label(self, name, cluster):
+        self._prometheus.stop()
+        self._labels = {'site': 'new'}
+        self._set_targets(name, cluster.targets())
+        self._start_prometheus()
+        wait_until(lambda: self._prometheus.now('count(corosync_up{site="new"})') == [({}, len(cluster.exporters))],
+                   WELL_SECONDS, 'Prometheus has scraped all nodes with the new label', pause=1)
 
     def outcomes(self, faults, seconds):
         """Causes the faults, watches each for seconds(fault), and returns an Outcome for each.
@@ -127,6 +137,8 @@ class Watch:
             if fault.remembered:
                 self._remember(fault, name, cluster)
             self._wait_until_all_is_well(name, cluster)
+            if fault.relabelled:
+                self._restart_with_a_label(name, cluster)
 
             struck = time.time()
             fault.strike(cluster)
@@ -138,8 +150,7 @@ class Watch:
         exporters = len(cluster.exporters)
         quorate = f'sum(corosync_quorate{{cluster="{name}"}})'
         alerts = f'ALERTS{{cluster="{name}", alertname!="{OF_STALLS}"}}'
-        new = ' or '.join(f'count_over_time({series}{{cluster="{name}"}}[5m]) < 3'
-                          for series in ('corosync_up', 'instance:corosync_node:info'))
+        new = f'up{{cluster="{name}"}} unless up offset 1m'
         wait_until(lambda: self._prometheus.now(quorate) == [({}, exporters)]
                    and not self._prometheus.now(f'{alerts} or {new}'), WELL_SECONDS,
                    f'{exporters} nodes are quorate and known, and no alert is pending: {name}', pause=1)
@@ -150,7 +161,7 @@ class Watch:
             self._targets[name] = targets
             file = self._file.parent / 'targets' / 'corosync.yml'
             new = file.with_suffix('.new')
-            new.write_text(json.dumps([{'targets': targets, 'labels': {'cluster': name}}
+            new.write_text(json.dumps([{'targets': targets, 'labels': {'cluster': name} | self._labels}
                                        for name, targets in self._targets.items() if targets]))
             new.rename(file)
 
@@ -207,8 +218,13 @@ class AlertCase(unittest.TestCase):
     def told(self, faults, seconds, **changes):
         """Causes the faults, and watches each for seconds(fault). Returns [(fault, Outcome)].
 
-        `changes` are those of Watch.
+        `changes` are those of Watch. A fault that restarts Prometheus gets its own, after the others.
         """
+        together = [fault for fault in faults if not fault.relabelled]
+        groups = [together, *([fault] for fault in faults if fault.relabelled)]
+        return [found for group in groups if group for found in self._told(group, seconds, **changes)]
+
+    def _told(self, faults, seconds, **changes):
         with tempfile.TemporaryDirectory(prefix='corosync-exporter-alerts-') as directory:
             work = pathlib.Path(directory)
             work.chmod(0o755)  # some faults start the exporter from here as another user

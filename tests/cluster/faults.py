@@ -27,6 +27,7 @@ RESTART_SECONDS = 20
 REBOOT_SECONDS = 45
 WATCHDOG_SECONDS = 60
 BOOT_SECONDS = 90
+AGAIN_SECONDS = 120
 LOOK_SECONDS = 30  # before the next node: two scrapes show that all is well again
 FLAPS = 6
 DELAY_SECONDS = 0.02
@@ -49,6 +50,7 @@ class Fault:
     prepare: Callable = lambda cluster: None  # runs before the exporters start
     history: Callable = lambda cluster: None  # runs before Prometheus scrapes them
     remembered: str = ''  # a metric that needs an hour of history in Prometheus
+    relabelled: bool = False  # just before it, Prometheus restarts with a new label on the targets
 
 
 def critical(alert, seconds):
@@ -290,6 +292,16 @@ def _reset_3(cluster):
     cluster.boot(3)
 
 
+def _reset_all_then_3_again(cluster):
+    for node in cluster.lab.nodes:
+        cluster.reset(node)
+    time.sleep(REBOOT_SECONDS)
+    for node in cluster.lab.nodes:
+        cluster.boot(node)
+    time.sleep(AGAIN_SECONDS)
+    _reset_3(cluster)
+
+
 def _restart_exporter_3_on_a_read_only_disk(cluster):
     cluster.exporters[3].stop()
     cluster.cleanup.enter_context(cluster.machines[3].read_only())
@@ -303,6 +315,11 @@ def _reboot_one_after_the_other(cluster):
         cluster.boot(node)
         cluster.wait_for(node, 'corosync_members', len(cluster.lab.nodes))
         time.sleep(LOOK_SECONDS)
+
+
+def _reboot_all_twice(cluster):
+    _reboot_one_after_the_other(cluster)
+    _reboot_one_after_the_other(cluster)
 
 
 # --- the faults and their alerts -----------------------------------------------------------------
@@ -344,6 +361,8 @@ ENDLESS_SYNCS = Fault(
 
 ALL = [
     ALL_APART,
+    dataclasses.replace(ALL_APART, name='the same, just after a restart of Prometheus with a new label on the targets',
+                        relabelled=True),
     MAJORITY_LOST,
     Fault(f'the switch of corosync and of the scrapes fails; all machines are reset after {WATCHDOG_SECONDS} s '
           f'and are back {BOOT_SECONDS} s later', _fail_the_switch_until_all_are_reset,
@@ -352,6 +371,10 @@ ALL = [
           over=frozenset(critical('CorosyncExporterDown', 0)), prepare=_keep_records,
           goals=critical('CorosyncExporterDown', 130)
           | critical('CorosyncClusterReset', WATCHDOG_SECONDS + BOOT_SECONDS + 75)),
+    Fault(f'all machines are reset and are back {REBOOT_SECONDS} s later; {AGAIN_SECONDS} s after that, one is reset again',
+          _reset_all_then_3_again,
+          critical('CorosyncClusterReset', REBOOT_SECONDS) | warning('CorosyncHostReset', 2 * REBOOT_SECONDS + AGAIN_SECONDS),
+          prepare=_keep_records),
     Fault('one of three nodes is cut off', _cut_off_3,
           critical('CorosyncQuorumLost', 30) | warning('CorosyncQuorumAtRisk', 120),
           quiet=warning('CorosyncMemberMissing', 180), goals=critical('CorosyncQuorumLost', 75)),
@@ -433,5 +456,6 @@ ALL = [
           _restart_one_after_the_other, info('CorosyncQuorumLostBriefly', RESTART_SECONDS)),
     Fault(f'all machines are rebooted one after the other, for {REBOOT_SECONDS} s each and '
           f'{LOOK_SECONDS} s apart', _reboot_one_after_the_other, prepare=_keep_records),
+    Fault('the same twice: six reboots', _reboot_all_twice, prepare=_keep_records),
     NOTHING,
 ]
