@@ -19,6 +19,7 @@ import namespaces
 from certificates import basic, bcrypt
 from machine import PACKAGE, SERVICE
 from machine_case import DEFAULTS, FORMER, PATIENCE_SECONDS, RECORD, SERVE_SECONDS, UIDGID, MachineCase
+from unit_order import UnitOrderTest
 from waiting import every, wait_until
 
 SKIPPED = 77  # ctest's SKIP_RETURN_CODE
@@ -211,6 +212,7 @@ class PackageTest(MachineCase):
         self.run_in('dpkg', '--remove', PACKAGE)
         self.assert_not_let_in()
         self.assertEqual(self.machine.property('ActiveState'), 'inactive')
+        self.assertEqual(self.machine.property('ActiveState', machine.TARGET), 'inactive')
         self.assertEqual(self.package_state(), f'{self.version} config-files')
         self.assertTrue(self.machine.path(DEFAULTS).exists())
         self.assert_corosync_restarts()
@@ -292,6 +294,8 @@ def main():
         except OSError as error:
             print(f'skipped: {error}')
             sys.exit(SKIPPED)
+        for name in ('directory', 'package_file', 'root'):
+            setattr(UnitOrderTest, name, getattr(PackageTest, name))
         unittest.main()
 
 

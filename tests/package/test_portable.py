@@ -71,10 +71,13 @@ class PortableTest(MachineCase):
         self.assertEqual(self.run_in('systemctl', 'is-enabled', SERVICE), 'enabled')
         self.assert_let_in()
         self.assert_record_has_grown_from(written)
+        self.assertEqual(self.machine.property('ActiveState', machine.TARGET), 'active')
+        self.assertIn('pacemaker.service', self.machine.property('Before', machine.TARGET))
 
     def assert_removed_except_the_record(self):
         self.assert_not_let_in()
-        self.assertEqual(self.machine.property('ActiveState'), 'inactive')
+        for unit in (SERVICE, machine.TARGET):
+            self.assertEqual(self.machine.property('ActiveState', unit), 'inactive')
         self.assertEqual(self.run_in('find', '/usr', '/etc/systemd', '-name', '*corosync-exporter*'), '')
         self.assertTrue(self.record())
         self.assert_corosync_restarts()
