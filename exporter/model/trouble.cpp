@@ -118,13 +118,12 @@ std::vector<Told> Trouble::before(SteadyTime end) const {
     if (age > shortly_before) {
       continue;
     }
-    if (is_trouble(told.change)) {
-      shown.push_back(told);
-    } else if (age > just_before) {
+    const auto is_ended = [&](const Told& old) {
+      return is_trouble(old.change) && rest_of(old, told.change) != old;
+    };
+    if (!is_trouble(told.change) && age > just_before) {
       shown = rest_of(shown, told.change);
-    } else if (std::ranges::any_of(shown, [&](const Told& old) {
-                 return is_trouble(old.change) && rest_of(old, told.change) != old;
-               })) {
+    } else if (is_trouble(told.change) || std::ranges::any_of(shown, is_ended)) {
       shown.push_back(told);
     }
   }

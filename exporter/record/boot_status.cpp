@@ -11,8 +11,7 @@ bool has_watchdog_fired(const std::filesystem::path& watchdogs) {
   std::error_code error;
   for (std::filesystem::directory_iterator watchdog{watchdogs, error}, end; watchdog != end;
        watchdog.increment(error)) {
-    // A driver that does not know may report -1 (WDIOF_UNKNOWN), which does not fit into an int
-    // as the kernel prints it.
+    // The kernel prints WDIOF_UNKNOWN (-1) as unsigned, which does not fit into an int.
     int status = 0;
     if (std::ifstream{watchdog->path() / "bootstatus"} >> status && status > 0 &&
         (static_cast<unsigned>(status) & card_reset) != 0) {
