@@ -608,7 +608,7 @@ groups:
       # The MTU from node `from` to node `node_id`.
       - record: link:corosync_link_mtu_bytes:connected
         expr: |
-          (corosync_link_mtu_bytes * corosync_link_connected > 0)
+          (corosync_link_mtu_bytes and corosync_link_connected == 1)
           * on (job, instance) group_left (cluster, from) label_join(instance:corosync_node:info, "from", "", "node_id")
 
       # A tenth below the other direction, for which label_join swaps the two ids, or below the past. Encryption
@@ -618,10 +618,9 @@ groups:
           link:corosync_link_mtu_bytes:connected
           < on (job, cluster, from, node_id, link) group_left 0.9 * max by (job, cluster, from, node_id, link) (
             label_join(label_join(label_join(link:corosync_link_mtu_bytes:connected, "to", "", "node_id"), "node_id", "", "from"), "from", "", "to")
+            or link:corosync_link_mtu_bytes:connected offset 1d
+            or link:corosync_link_mtu_bytes:connected offset 1h
           )
-          or
-          link:corosync_link_mtu_bytes:connected
-          < 0.9 * (link:corosync_link_mtu_bytes:connected offset 1d or link:corosync_link_mtu_bytes:connected offset 1h)
         for: 5m
         labels:
           severity: warning
