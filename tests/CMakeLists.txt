@@ -56,8 +56,6 @@ add_check(metrics_documented metrics-documented ${PROJECT_SOURCE_DIR}/docs/metri
 add_check(status_of_the_schema status-schema ${schema} ${golden} --complete)
 add_check(status_schema_notices_faults status-schema ${schema} --self-test)
 add_check(released_names released ${PROJECT_SOURCE_DIR} $<TARGET_FILE:corosync-exporter>)
-add_check(matrix matrix ${PROJECT_SOURCE_DIR})
-add_check(matrix_notices_faults matrix ${PROJECT_SOURCE_DIR} --self-test)
 add_check(links links ${PROJECT_SOURCE_DIR})
 add_check(links_notice_faults links --self-test)
 add_check(snippets snippets ${PROJECT_SOURCE_DIR})

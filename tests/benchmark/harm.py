@@ -20,7 +20,6 @@ import namespaces
 from exposition import Page
 from ipc_trace import IpcTrace, longest
 from look import Look
-from stalls import Stalls, stalled
 from traffic import Traffic
 
 NODES = 3
@@ -148,10 +147,8 @@ class Freezes(Condition):
 class Turn:
     cpu: dict  # {node: CPU time of its corosync}, in seconds a minute
     request: float = 0.0  # the longest request, in seconds
-    stalled: float = 0.0  # the part of it in which the machine stalled
     connection: float = 0.0  # the longest attempt to connect, in seconds
     connections: float = 0.0  # of each exporter, in a minute
-    waited: float = 0.0  # for answers, in seconds a minute, by the exporter that waited most
     pages: int = 0
     pages_down: int = 0  # pages with corosync_up 0
     looks: int = 0  # runs of corosync-quorumtool
@@ -205,8 +202,6 @@ def _turn(condition, is_watched, seconds, look_seconds):
                 wait_until(lambda: _has_read_all(cluster, node), 30,
                            f'the exporter of node {node} has read all sources')
         time.sleep(_REST_SECONDS)
-        stalls = Stalls()
-        stack.callback(stalls.stop)
         begin, before = time.monotonic(), _cpu(cluster)
         condition.begin()
         # corosync-quorumtool also costs corosync CPU time, so it runs in a separate lap.
@@ -222,12 +217,8 @@ def _turn(condition, is_watched, seconds, look_seconds):
         # Read the traces before the exporters end: a request that still waits counts until now.
         by_node = [trace.requests() for trace in traces.values()]
         connections = [wait for trace in traces.values() for wait in trace.connections()]
-    turn.waited = max((sum(wait.seconds for wait in waits if begin <= wait.begin <= end) / minutes
-                       for waits in by_node), default=0.0)
     turn.connection = longest(connections)
-    for wait in (wait for waits in by_node for wait in waits):
-        if wait.seconds > turn.request:
-            turn.request, turn.stalled = wait.seconds, _stalled(stalls, wait)
+    turn.request = longest([wait for waits in by_node for wait in waits])
     turn.connections = sum(begin <= wait.begin <= end for wait in connections) / minutes / len(cluster.nodes)
     turn.looks, turn.answered = len(looks), sum(answered for answered, _ in looks)
     turn.denied = sum(answered and up == 0 for answered, up in looks)
@@ -235,11 +226,6 @@ def _turn(condition, is_watched, seconds, look_seconds):
     turn.pages, turn.pages_down = len(ups), ups.count(0)
     cluster.mend()
     return turn
-
-
-def _stalled(stalls, wait):
-    since = time.time() - time.monotonic()
-    return stalled(stalls.spans, since + wait.begin, since + wait.end)
 
 
 def _new(file):
@@ -299,20 +285,16 @@ def _meanwhile(cluster, action, interval, is_watched):
 
 
 def _report_loss(seconds, alone, watched):
-    request, stalled_part = max((turn.request, turn.stalled) for turn in watched)
-
-    def each_turn(turns, node):
-        return ', '.join(f'{turn.cpu[node]:.1f}' for turn in turns)
+    def spread(turns, node):
+        return f'{min(turn.cpu[node] for turn in turns):.1f} to {max(turn.cpu[node] for turn in turns):.1f}'
     return '\n\n'.join([
         f'Node {Loss.lossy} loses {Loss.percent} % of its packets, while two nodes send {Loss.messages_a_second} '
-        f'messages a second each. Turns of {seconds} s without exporters alternate with turns with one on each node. '
-        "The table has corosync's CPU time in seconds a minute.",
-        bench.table(['', 'each turn without exporters', 'each turn with exporters', 'medians', 'ratio'], [
-            [f'node {node}', each_turn(alone, node), each_turn(watched, node), *_medians(alone, watched, node)]
-            for node in alone[0].cpu]),
-        'In these turns, the exporter that waited most for answers waited '
-        + ', '.join(f'{turn.waited:.2f}' for turn in watched) + f' s a minute. The longest request took {request:.2f} '
-        f's, of which the machine stalled for {stalled_part:.2f} s. ' + _availability(alone, watched)])
+        f'messages a second each. {len(alone)} turns of {seconds} s without exporters alternate with turns with one on '
+        "each node. The table has corosync's CPU time in seconds a minute. The longest request of an exporter took "
+        f'{max(turn.request for turn in watched):.2f} s. ' + _availability(alone, watched),
+        bench.table(['', 'without exporters', 'with exporters', 'medians', 'ratio'], [
+            [f'node {node}', spread(alone, node), spread(watched, node), *_medians(alone, watched, node)]
+            for node in alone[0].cpu])])
 
 
 def _report_faults(results):
@@ -344,12 +326,9 @@ def _medians(alone, watched, node):
 
 
 def _availability(alone, watched):
-    return (f"corosync-quorumtool got {_of(alone, 'answered', 'looks')} answers within 2 s without exporters, and "
-            f"{_of(watched, 'answered', 'looks')} with them. `corosync_up` was 0 on "
-            f"{_of(watched, 'pages_down', 'pages')} pages, {sum(turn.denied for turn in watched)} of them after such "
-            'an answer.')
-
-
-def _of(turns, some, every):
-    return (f'{sum(getattr(turn, some) for turn in turns)} of '
-            f'{sum(getattr(turn, every) for turn in turns)}')
+    def answered(turns):
+        return f'{100 * sum(turn.answered for turn in turns) / max(1, sum(turn.looks for turn in turns)):.0f} %'
+    down = sum(turn.pages_down for turn in watched)
+    return (f'Without exporters, corosync-quorumtool got {answered(alone)} of its answers within 2 s; with them, '
+            f'{answered(watched)}.' + (f' `corosync_up` was 0 on {down} of {sum(turn.pages for turn in watched)} pages, '
+                                       f'{sum(turn.denied for turn in watched)} of them after such an answer.' if down else ''))

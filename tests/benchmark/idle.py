@@ -27,16 +27,12 @@ def measure(quick):
         tls = _memory_with_tls(cluster)
         times = [_start(cluster) for _ in range(starts)]
     ends = stopping.seconds(quick)
-    return (f"After {requests:,} requests, RSS is {mebibytes(plain['resident'])}, of which "
-            f"{mebibytes(plain['anonymous'])} are the exporter's own (RssAnon). With TLS, after {_SCRAPES} scrapes, "
-            f"they are {mebibytes(tls['resident'])} and {mebibytes(tls['anonymous'])}. For its {connections} "
-            f'connections, corosync allocates {mebibytes(shm)} in /dev/shm. Without a record, the metrics are complete '
-            f'{statistics.median(times):.0f} ms after the start (longest of {starts}: {max(times):.0f} ms). Beside '
-            f'slow clients, the process ends {statistics.median(ends) * 1e3:.0f} ms after SIGTERM (longest of '
-            f'{len(ends)}: {max(ends) * 1e3:.0f} ms).')
-
-
-_SCRAPES = 100
+    return bench.table(['', 'without a record'], [
+        [f'RSS after {requests:,} requests; of it RssAnon', f"{mebibytes(plain['resident'])}; {mebibytes(plain['anonymous'])}"],
+        [f'the same after {_SCRAPES} scrapes with TLS', f"{mebibytes(tls['resident'])}; {mebibytes(tls['anonymous'])}"],
+        [f"corosync's /dev/shm for {connections} connections", mebibytes(shm)],
+        ['from the start to complete metrics, median', f'{statistics.median(times):.0f} ms'],
+        ['from SIGTERM to the end beside slow clients, median', f'{statistics.median(ends) * 1e3:.0f} ms']])
 
 
 def _memory_with_tls(cluster):

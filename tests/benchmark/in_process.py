@@ -26,15 +26,12 @@ def events(quick):
     calm, storm = said('callback', changes), said('storm', callbacks)
     lost = storm['callbacks'] - storm['counted']
     text = (
-        f'On a fake corosync, a node leaves or joins {changes:,} times. The new state is published after '
-        f"{_milliseconds(calm['unasked.published.p50'])} (p99: {_milliseconds(calm['unasked.published.p99'])}). A "
-        f"client that scrapes every 0.2 ms has it after {_milliseconds(calm['asked.shown.p50'])} (p99: "
-        f"{_milliseconds(calm['asked.shown.p99'])}). In a storm of {callbacks:,} callbacks, "
-        f"{storm['callbacks'] / storm['seconds']:,.0f} a second, {lost:,.0f} were lost, {storm['changes']:,.0f} of "
-        f"{storm['rings']:,.0f} changes of quorum were counted, and the state was at most "
-        f"{_milliseconds(storm['behind'])} behind.")
+        f"On a fake corosync, a change of the membership is published after {_milliseconds(calm['unasked.published.p50'])} "
+        f"(p99: {_milliseconds(calm['unasked.published.p99'])}), and on the page after "
+        f"{_milliseconds(calm['asked.shown.p50'])}. At {storm['callbacks'] / storm['seconds']:,.0f} callbacks a second, "
+        f"the state is at most {_milliseconds(storm['behind'])} behind.")
     if lost or storm['changes'] != storm['rings'] or storm['behind'] > MOST_BEHIND:
-        raise bench.Failed(text)
+        raise bench.Failed(f"{text} {lost:,.0f} were lost, and {storm['changes']:,.0f} of {storm['rings']:,.0f} changes counted.")
     return text
 
 

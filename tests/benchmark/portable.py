@@ -32,7 +32,7 @@ def measure(quick):
                 costs[way, name].append(_microseconds_of_cpu(cluster, *servers[name, scheme], headers))
         resident = {name: bench.mebibytes(bench.memory(servers[name, 'http'][0])['resident']) for name in PROGRAMS}
     return '\n\n'.join([
-        f'CPU of a request for the cached page, as above; medians of {rounds} rounds of 1 s, and of their ratios.',
+        f'CPU of a request for the cached page, as above; medians of {rounds} rounds of 1 s.',
         bench.table(['', "Debian's build, CPU in µs", 'portable, CPU in µs', 'ratio'],
                     [_row(way, costs[way, 'debian'], costs[way, 'portable']) for way in WAYS]),
         f"The portable program has {PROGRAMS['portable'].stat().st_size / 1e6:.1f} MB. Its resident memory is "
@@ -62,5 +62,5 @@ def _microseconds_of_cpu(cluster, pid, address, headers):
 
 
 def _row(way, debian, portable):
-    ratio = statistics.median(ours / theirs for ours, theirs in zip(portable, debian))
-    return [way, statistics.median(debian), statistics.median(portable), ratio]
+    theirs, ours = statistics.median(debian), statistics.median(portable)
+    return [way, theirs, ours, ours / theirs]

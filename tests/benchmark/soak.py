@@ -43,8 +43,8 @@ def measure(quick, seconds=None):
     leaks = [f'{name}: {words}' for name, watch in watches.items() for words in watch.growing()]
     text = '\n\n'.join([
         f'{seconds:,} s with {SCRAPES_A_SECOND} requests a second. On the real cluster, the record is on, and nodes '
-        'are killed and cut off all the time. Each cell has the value after the warm-up and at the end. Significant '
-        'growth with the events: ' + ('; '.join(leaks) or 'none') + '.' + ''.join(
+        'are killed and cut off all the time. Each cell has the value after the warm-up and at the end. '
+        + (f"These grow with the events: {'; '.join(leaks)}." if leaks else 'Nothing grows with the events.') + ''.join(
             f' On the {name}, the run was too short to judge the memory.'
             for name, watch in watches.items() if not watch.judges_memory()),
         bench.table(['', 'events', *_SHOWN],

@@ -10,16 +10,11 @@ FILE = pathlib.Path(__file__).resolve().parents[2] / 'docs' / 'alert-matrix.md'
 _HEAD = '''\
 # Which fault raises which alert
 
-This table lists the alerts that [the rules](../deploy/prometheus/README.md) raise for each fault, and the seconds from the fault to the
-notification. [runbook.md](runbook.md) says what to do about each alert, and [alert-time.md](alert-time.md) explains the times.
+The alerts that [the rules](../deploy/prometheus/README.md) raise for each fault, and the [seconds](alert-time.md) from the fault to the
+notification. Two times are the median and the longest of three runs. Without a notification, the time is that until the alert fires.
 
-The times were measured on real clusters with the rules, routes and intervals as shipped. Prometheus scrapes and evaluates every 15 s.
-Alertmanager sends critical alerts after 2 s, and all others after 30 s. Clusters have three nodes unless a row says otherwise, an exporter
-on each node, and corosync's default `token` ([3.65 s with three nodes](alert-time.md)). Each node is a network namespace, and Prometheus
-reaches it over a separate network that no fault interrupts, unless a row says so. If an alert has a second time in parentheses, the first is the median of three runs, and the second the longest.
-
-An alert in the last column fires, but Alertmanager sends no notification, because another alert already names the cause. Its time, and that
-of an info alert, is the time until it fires.
+The times come from real clusters in network namespaces, with the rules, routes and intervals as shipped. Unless a row says otherwise, a cluster has
+three nodes and corosync's default `token`, and Prometheus reaches it over a separate network.
 
 | fault | critical: wakes somebody | warning: for today | info: no notification | fires, but is inhibited |
 | --- | --- | --- | --- | --- |
