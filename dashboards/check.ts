@@ -60,6 +60,8 @@ function variable(name: string, change: (one: NonNullable<Dashboard['templating'
   return (dashboard) => { dashboard.templating.list?.filter((one) => one.name === name).forEach(change); };
 }
 
+const TOO_LONG = `vector(1)${' + 1'.repeat(248)}`; // by one character
+
 const PLANTED: [string, Plant][] = [
   ['no stable uid', (dashboard) => { delete dashboard.uid; }],
   ['no title or description', (dashboard) => { dashboard.description = ''; }],
@@ -91,7 +93,7 @@ const PLANTED: [string, Plant][] = [
   ['Grafana 10 has no graph', first('timeseries', (panel) => { panel.type = 'graph'; })],
   [': no title or description', first('stat', (panel) => { delete panel.description; })],
   [': asks another data source', first('stat', (panel) => { panel.datasource = { type: 'prometheus', uid: 'abc' }; })],
-  ['A: asks another data source', first('stat', (panel) => { Object.assign(panel.targets?.[0] ?? {}, { datasource: { uid: 'abc' } }); })],
+  ['A: asks another data source', first('timeseries', (panel) => { Object.assign(panel.targets?.[0] ?? {}, { datasource: { uid: 'abc' } }); })],
   [': asks nothing', first('stat', (panel) => { panel.targets = []; })],
   [': no unit', first('stat', ({ fieldConfig }) => { delete fieldConfig.defaults.unit; })],
   ['Grafana ignores the texts', first('state-timeline', ({ fieldConfig }) => { fieldConfig.defaults.color = { mode: 'thresholds' as never }; })],
@@ -100,6 +102,9 @@ const PLANTED: [string, Plant][] = [
   ['two questions have the same letter', first('timeseries', (panel) => { panel.targets?.push(...panel.targets); })],
   ['no PromQL', ask((expr) => `${expr})`)],
   ['no PromQL', ask(() => '')],
+  ['A: is too long', ask(() => TOO_LONG)],
+  ['variable job: is too long', variable('job', (one) => { one.query = `query_result(${TOO_LONG})`; })],
+  ['mark "Quorum lost": is too long', (dashboard) => { Object.assign(dashboard.annotations.list?.[1] ?? {}, { expr: TOO_LONG }); }],
   ['unknown variable $node', ask((expr) => expr.replace('$job', '$node'))],
   ['is asked of every job', ask((expr) => expr.replace('{job=~"$job"', '{job="corosync"'))],
   ['the exporter has no corosync_quorum', ask(() => 'corosync_quorum{job=~"$job"}')],

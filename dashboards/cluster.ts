@@ -4,18 +4,25 @@
 import * as dashboard from '@grafana/grafana-foundation-sdk/dashboard';
 import { CLUSTER_UID, FLEET_UID, cluster, frame, instance, job } from './frame';
 import * as p from './panels';
-import { Questions } from './promql';
+import { Questions, is, orNameless } from './promql';
 import { colours, mapping, thresholds, unknownMapping, verdictMapping, words } from './words';
 
 const ask = new Questions(['job', 'instance'], ['cluster']);
 const LINK = '{{instance}} to {{node}}, link {{link}}';
 
-// One series for each exporter, with the label `cluster`.
-const each = (family: string, ...matchers: string[]): string => ask.of(ask.series(family, ...matchers));
+// The series of each node need no name of a cluster, because $instance has only the nodes of the chosen clusters.
+// Another cluster may have a node of the same name, so the label `cluster` must match if there is one.
+const each = (family: string, ...matchers: string[]): string => ask.series(family, 'cluster=~"$cluster|"', ...matchers);
+const rate = (family: string, ...matchers: string[]): string => `rate(${each(family, ...matchers)}[$__rate_interval])`;
+const increase = (family: string, range = '$__rate_interval'): string => `increase(${each(family)}[${range}])`;
+const perNode = (operator: string, vector: string, ...labels: string[]): string =>
+  `${operator} by (${['job', 'instance', ...labels].join(', ')}) (${vector})`;
 
-const largest = (family: string, ...labels: string[]): string => ask.max(ask.series(family), ...labels);
-
-const mostOf = (family: string, range: string): string => ask.max(ask.increase(family, range));
+// For each cluster.
+const largest = (family: string, ...labels: string[]): string => ask.of('max', ask.series(family), ...labels);
+const votes = (kind: string): string => ask.of('max', ask.settled(ask.series(`corosync_votequorum_${kind}_votes`)));
+const mostOf = (family: string, range: string, ...labels: string[]): string =>
+  ask.of('max', `increase(${ask.series(family)}[${range}])`, ...labels);
 
 export function clusterDashboard(): dashboard.Dashboard {
   const builder = frame({
@@ -46,23 +53,25 @@ export function clusterDashboard(): dashboard.Dashboard {
 
 function answers(builder: dashboard.DashboardBuilder): void {
   builder
-    .withPanel(p.tiles({
+    .withPanel(p.clusterTiles({
       title: 'Is the cluster quorate?',
-      description: 'Normal: Yes. NO: no node that answers is quorate, so the cluster runs no services. On some nodes only: the others are cut off and lose their services. SPLIT: two parts run the same services, and shared data is in danger. Unknown: no exporter answers, or corosync does not answer any of them.',
-    }, { width: 5, height: 5 }, p.now(ask.verdict(), '{{cluster}}'))
+      description: 'Normal: Yes. NO: no node that answers is quorate, so the cluster runs no services. On some nodes only: the others are cut off and lose their services. SPLIT: two parts run the same services, and shared data is in danger. In doubt: a node cannot finish a change of the membership, so its quorum is out of date. Unknown: no exporter answers, or corosync does not answer any of them.',
+    }, { width: 5, height: 5 }, ask.verdict().map(orNameless))
       .mappings(verdictMapping)
       .thresholds(thresholds(colours.silent))
       .noValue('Unknown: no exporter'))
     .withPanel(p.tiles({
       title: 'Missing nodes',
-      description: 'Nodes that are in corosync.conf, or were members before, but are not members now. If there are nodes with quorum, only their view counts. Normal: none. Unknown: no node answers.',
-    }, { width: 6, height: 5 }, p.now(ask.missingOrUnknown(), '{{node}}'))
+      description: 'Nodes that are in corosync.conf, or were members before, but are not members now. If there are nodes with quorum, only their view counts. Normal: none. Unknown: no node answers, or all are stuck in a change of the membership.',
+    }, { width: 6, height: 5 },
+    p.now(`${ask.members()} == 0`, '{{node}}'),
+    p.now(is(-1, `${ask.by('max', ask.answers(is(0, ask.unsettled())))} == 0`), '{{cluster}}'))
       .mappings(mapping(words.member))
       .noValue('None'))
-    .withPanel(p.tiles({
+    .withPanel(p.clusterTiles({
       title: 'Votes to spare',
       description: 'The number of votes that the cluster can lose before it loses quorum: present minus required. If there are nodes with quorum, only their count is used. Normal: at least 1. 0: the next loss ends quorum. Negative: this many votes are missing for quorum.',
-    }, { width: 4, height: 5 }, p.now(ask.spare(), '{{cluster}}'))
+    }, { width: 4, height: 5 }, ask.spare().map(orNameless))
       .mappings(unknownMapping)
       .thresholds(thresholds(colours.bad, [0, colours.warning], [1, colours.good]))
       .noValue('Unknown'))
@@ -70,9 +79,9 @@ function answers(builder: dashboard.DashboardBuilder): void {
       title: 'Votes',
       description: 'The votes that are present, those required for quorum, and those expected with all nodes. Votes of a quorum device are included. Normal: as many present as expected.',
     }, { width: 5, height: 5 },
-    p.now(largest('corosync_votequorum_present_votes'), 'present'),
-    p.now(largest('corosync_votequorum_required_votes'), 'required'),
-    p.now(largest('corosync_votequorum_expected_votes'), 'expected'))
+    p.now(votes('present'), 'present'),
+    p.now(votes('required'), 'required'),
+    p.now(votes('expected'), 'expected'))
       .colorMode(p.plainNumbers)
       .noValue('Unknown'))
     .withPanel(p.tiles({
@@ -88,7 +97,7 @@ function answers(builder: dashboard.DashboardBuilder): void {
       .noValue('None seen'))
     .withPanel(p.tiles({
       title: 'State of each node',
-      description: 'Click a node to open its status page. Normal: every node is quorate. A single node that is not quorate is cut off from the others. Corosync silent: the exporter runs, but corosync does not answer. Exporter down: Prometheus gets no answer, so the node may be down, too. Waits for all votes: there are enough votes, but with wait_for_all no quorum until all votes are present at the same time.',
+      description: 'Click a node to open its status page. Normal: every node is quorate. A single node that is not quorate is cut off from the others. Corosync silent: the exporter runs, but corosync does not answer. Exporter down: Prometheus gets no answer, so the node may be down, too. Quorum in doubt: the node has been changing its membership for more than 30 s, so its last verdict is out of date. Waits for all votes: there are enough votes, but with wait_for_all no quorum until all votes are present at the same time.',
     }, { width: 24, height: 4 }, p.now(ask.nodeState(), '{{instance}}'))
       .mappings(mapping(words.nodeState))
       .thresholds(thresholds(colours.silent))
@@ -112,9 +121,9 @@ function quorum(builder: dashboard.DashboardBuilder): void {
       description: 'The highest values that any node counts. Normal: as many votes present as expected. If fewer are present than required, there is no quorum.',
     }, { width: 8, height: 8 },
     // Grafana draws the last one on top of the others.
-    p.over(largest('corosync_votequorum_expected_votes'), 'expected'),
-    p.over(largest('corosync_votequorum_required_votes'), 'required'),
-    p.over(largest('corosync_votequorum_present_votes'), 'present'))
+    p.over(votes('expected'), 'expected'),
+    p.over(votes('required'), 'required'),
+    p.over(votes('present'), 'present'))
       .overrideByName('expected', p.look(colours.none, true))
       .overrideByName('required', p.look(colours.bad, true))
       .overrideByName('present', p.look(colours.notice)))
@@ -127,7 +136,7 @@ function quorum(builder: dashboard.DashboardBuilder): void {
     .withPanel(p.lines({
       title: 'Share of time without quorum',
       description: 'From the counter of each node, so it includes losses between two scrapes. Normal: 0 %. 100 %: the node had no quorum at all.',
-    }, { width: 8, height: 8 }, p.over(ask.of(ask.rate('corosync_quorum_lost_seconds_total')), '{{instance}}'))
+    }, { width: 8, height: 8 }, p.over(rate('corosync_quorum_lost_seconds_total'), '{{instance}}'))
       .unit('percentunit')
       .max(1))
     .withPanel(p.tiles({
@@ -144,7 +153,7 @@ function quorum(builder: dashboard.DashboardBuilder): void {
       title: 'Partitions',
       description: 'The number of different rings among the nodes that answer. Normal: 1. More: the partitions do not see each other, and at most one of them should have quorum.',
     }, { width: 4, height: 4 }, p.now(
-      ask.by('count', `count_values by (cluster) ("leader", ${each('corosync_ring_leader_node_id')})`), '{{cluster}}'))
+      ask.rings(ask.settled(ask.series('corosync_ring_leader_node_id'))), '{{cluster}}'))
       .thresholds(thresholds(colours.silent, [1, colours.good], [2, colours.bad]))
       .noValue('Unknown'))
     .withPanel(p.tiles({
@@ -173,11 +182,11 @@ function members(builder: dashboard.DashboardBuilder): void {
     .withPanel(p.bars({
       title: 'Membership changes',
       description: 'The number of new rings that each node has seen. Normal: none, and a few if a node restarts. Many: a node or the network is unstable.',
-    }, { width: 12, height: 7 }, p.over(ask.of(ask.increase('corosync_membership_changes_total')), '{{instance}}')))
+    }, { width: 12, height: 7 }, p.over(increase('corosync_membership_changes_total'), '{{instance}}')))
     .withPanel(p.bars({
       title: 'Nodes that left',
       description: 'How often each node has left, as counted by the node with the highest count. Normal: none.',
-    }, { width: 12, height: 7 }, p.over(ask.max(ask.increase('corosync_node_leaves_total'), 'node'), '{{node}}')));
+    }, { width: 12, height: 7 }, p.over(mostOf('corosync_node_leaves_total', '$__rate_interval', 'node'), '{{node}}')));
 }
 
 function links(builder: dashboard.DashboardBuilder): void {
@@ -187,7 +196,7 @@ function links(builder: dashboard.DashboardBuilder): void {
       title: 'Links to each node',
       description: 'A link is down if any other node reports it as down. Normal: always connected. With several links, a node stays a member as long as one of them is up. Empty with the transports udp and udpu, and with corosync 2.4: see Redundant rings.',
     }, { width: 16, height: 8 }, p.over(
-      ask.by('min', each('corosync_link_connected'), 'node', 'link'), '{{node}}, link {{link}}'))
+      ask.of('min', ask.series('corosync_link_connected'), 'node', 'link'), '{{node}}, link {{link}}'))
       .mappings(mapping(words.link)))
     .withPanel(p.list({
       title: 'Links that are down',
@@ -197,8 +206,8 @@ function links(builder: dashboard.DashboardBuilder): void {
       { field: 'node', name: 'Node' },
       { field: 'link', name: 'Link', width: 60 },
       { field: 'remote_address', name: 'Address' },
-    ], `(${each('corosync_link_connected')} == 0)` +
-      ` * on (job, instance, node_id, link) group_left (remote_address) ${each('corosync_link_info')}`)
+    ], perNode('group', `${each('corosync_link_info')} and on (job, instance, node_id, link) ${each('corosync_link_connected')} == 0`,
+      'node', 'link', 'remote_address'))
       .noValue('None'))
     .withPanel(p.lines({
       title: 'Latency',
@@ -209,25 +218,25 @@ function links(builder: dashboard.DashboardBuilder): void {
       title: 'MTU',
       description: 'The largest packet that fits through a link, from the node with the lowest value. Normal: constant, and the same for all nodes on a link. There is no value for some seconds after corosync starts. Lower than before: the network between the nodes has changed.',
     }, { width: 8, height: 8 }, p.over(
-      ask.by('min', each('corosync_link_mtu_bytes'), 'node', 'link'), '{{node}}, link {{link}}'))
+      ask.of('min', ask.series('corosync_link_mtu_bytes'), 'node', 'link'), '{{node}}, link {{link}}'))
       .unit('none'))
     .withPanel(p.bars({
       title: 'Links that went down',
       description: 'How often each link went down. Normal: never, and once for each link of a node that restarts.',
-    }, { width: 8, height: 8 }, p.over(ask.of(ask.increase('corosync_link_downs_total')), LINK)))
+    }, { width: 8, height: 8 }, p.over(increase('corosync_link_failures_total'), LINK)))
     .withPanel(p.lines({
       title: 'Traffic',
       description: 'Corosync\'s data on all links of a node, without knet\'s probes. Normal: some kB/s, and more while Pacemaker is active.',
     }, { width: 12, height: 8 },
-    p.over(ask.sum(ask.rate('corosync_link_receive_bytes_total', 'kind="data"'), 'instance'), '{{instance}} received'),
-    p.over(ask.sum(ask.rate('corosync_link_transmit_bytes_total', 'kind="data"'), 'instance'), '{{instance}} sent'))
+    p.over(perNode('sum', rate('corosync_link_receive_bytes_total', 'kind="data"')), '{{instance}} received'),
+    p.over(perNode('sum', rate('corosync_link_transmit_bytes_total', 'kind="data"')), '{{instance}} sent'))
       .unit('Bps'))
     .withPanel(p.lines({
       title: 'Transmit errors and retries',
       description: 'Packets that failed, and attempts to send a packet again. Normal: none, except while a node restarts.',
     }, { width: 12, height: 8 },
-    p.over(ask.sum(ask.rate('corosync_link_transmit_errors_total'), 'instance'), '{{instance}} failed'),
-    p.over(ask.sum(ask.rate('corosync_link_transmit_retries_total'), 'instance'), '{{instance}} retried'))
+    p.over(perNode('sum', rate('corosync_link_transmit_errors_total')), '{{instance}} failed'),
+    p.over(perNode('sum', rate('corosync_link_transmit_retries_total')), '{{instance}} retried'))
       .unit('pps')
       .axisSoftMax(1));
 }
@@ -249,9 +258,9 @@ function totem(builder: dashboard.DashboardBuilder): void {
       { field: 'Value #B', name: 'Lasted', unit: 's', decimals: 1 },
       { field: 'Value #C', name: 'Number', unit: 'none', decimals: 0 },
     ],
-    `${ask.max(ask.series('corosync_scheduling_pause_last_timestamp_seconds'), 'instance')} * 1000`,
-    ask.max(ask.series('corosync_scheduling_pause_last_seconds'), 'instance'),
-    `${ask.max(ask.increase('corosync_scheduling_pauses_total', '$__range'), 'instance')} > 0`)
+    `${perNode('max', each('corosync_scheduling_pause_last_timestamp_seconds'))} * 1000`,
+    perNode('max', each('corosync_scheduling_pause_last_seconds')),
+    `${perNode('max', increase('corosync_scheduling_pauses_total', '$__range'))} > 0`)
       .noValue('None'))
     .withPanel(p.timeline({
       title: 'Redundant rings (corosync 2.4)',
@@ -263,14 +272,14 @@ function totem(builder: dashboard.DashboardBuilder): void {
       title: 'Token losses and consensus timeouts',
       description: 'Normal: none. After each loss, the nodes form a new ring. Losses although no node has left: the network drops packets, or a node is too slow for the token timeout.',
     }, { width: 12, height: 8 },
-    p.over(ask.sum(ask.increase('corosync_totem_token_losses_total'), 'instance'), '{{instance}} token losses'),
-    p.over(ask.of(ask.increase('corosync_totem_consensus_timeouts_total')), '{{instance}} consensus timeouts')))
+    p.over(perNode('sum', increase('corosync_totem_token_losses_total')), '{{instance}} token losses'),
+    p.over(increase('corosync_totem_consensus_timeouts_total'), '{{instance}} consensus timeouts')))
     .withPanel(p.lines({
       title: 'Retransmits and dropped messages',
       description: 'Messages that were sent again because a node had missed them, and messages that were dropped on arrival. Normal: almost none. Continuously more: the network loses packets.',
     }, { width: 12, height: 8 },
-    p.over(ask.of(ask.rate('corosync_totem_retransmits_total')), '{{instance}} sent again'),
-    p.over(ask.of(ask.rate('corosync_totem_messages_dropped_total')), '{{instance}} dropped'))
+    p.over(rate('corosync_totem_retransmits_total'), '{{instance}} sent again'),
+    p.over(rate('corosync_totem_messages_dropped_total'), '{{instance}} dropped'))
       .unit('pps')
       .axisSoftMax(1))
     .withPanel(p.lines({
@@ -300,8 +309,8 @@ function device(builder: dashboard.DashboardBuilder): void {
     .withPanel(p.timeline({
       title: 'Quorum device on each node',
       description: 'Normal: the device votes on every member, or corosync.conf has no device. Missing: corosync-qdevice does not run. Registered, not alive: it hangs. Alive, not voting: it cannot reach its corosync-qnetd, or corosync-qnetd votes for other nodes.',
-    }, { width: 18, height: 6 }, p.over(ask.orOnly(ask.max(
-      `((${states.join(' + ')}) and on (job, instance) ${ask.series('corosync_qdevice_info')})`, 'node'),
+    }, { width: 18, height: 6 }, p.over(ask.orOnly(ask.of('max',
+      `${states.join(' + ')} and on (job, instance) ${ask.series('corosync_qdevice_info')}`, 'node'),
     'node', 'all nodes', -1), '{{node}}'))
       .mappings(mapping(words.device)))
     .withPanel(p.tiles({
@@ -313,12 +322,14 @@ function device(builder: dashboard.DashboardBuilder): void {
 }
 
 function configuration(builder: dashboard.DashboardBuilder): void {
+  const findings = (severity: string): string => ask.series('corosync_config_finding', `severity="${severity}"`);
   builder
     .withRow(new dashboard.RowBuilder('Configuration'))
     .withPanel(p.tiles({
       title: 'Findings',
       description: 'The checks of the configuration that find something on any node. Normal: none, or only advice. WARNING: the cluster may fail at the next restart or fault. The status page of a node says what to change. Also empty while corosync does not answer.',
-    }, { width: 24, height: 4 }, p.now(`${ask.findings('warning')} or ${ask.findings('info')} * 0`, '{{check}}'))
+    }, { width: 24, height: 4 }, p.now(
+      ask.of('max', `${findings('warning')} or ${findings('info')} * 0`, 'check'), '{{check}}'))
       .mappings(mapping(words.finding))
       .thresholds(thresholds(colours.none))
       .noValue('None'));
@@ -335,7 +346,7 @@ function exporter(builder: dashboard.DashboardBuilder): void {
     .withPanel(p.lines({
       title: 'Age of readings',
       description: 'The time since the last successful reading of each source. Normal: up to the poll interval, by default 5 s. After more than 15 s, the values count as unknown.',
-    }, { width: 12, height: 7 }, p.over(largest('corosync_exporter_source_age_seconds', 'instance', 'source'), '{{instance}} {{source}}'))
+    }, { width: 12, height: 7 }, p.over(each('corosync_exporter_source_age_seconds'), '{{instance}} {{source}}'))
       .unit('s'))
     .withPanel(p.lines({
       title: 'Silence of corosync',
@@ -349,23 +360,23 @@ function exporter(builder: dashboard.DashboardBuilder): void {
       title: 'Connections and errors',
       description: 'Normal: none after the start. Errors have the call and its result: CS_ERR_LIBRARY if corosync does not run, CS_ERR_ACCESS if the exporter has no access. Cancelled: calls that a busy corosync did not answer in time; the exporter repeats them later.',
     }, { width: 8, height: 7 },
-    p.over(ask.of(ask.increase('corosync_exporter_connects_total')), '{{instance}} connected'),
-    p.over(ask.of(ask.increase('corosync_exporter_connect_errors_total')), '{{instance}} {{call}} {{error}}'),
-    p.over(ask.of(ask.increase('corosync_exporter_calls_cancelled_total')), '{{instance}} {{call}} cancelled')))
+    p.over(increase('corosync_exporter_connects_total'), '{{instance}} connected'),
+    p.over(increase('corosync_exporter_connect_errors_total'), '{{instance}} {{call}} {{error}}'),
+    p.over(increase('corosync_exporter_calls_cancelled_total'), '{{instance}} {{call}} cancelled')))
     .withPanel(p.lines({
       title: 'Notifications',
       description: 'The rate of corosync\'s callbacks. Normal: none, and a few at each change.',
-    }, { width: 8, height: 7 }, p.over(ask.sum(ask.rate('corosync_exporter_notifications_total'), 'instance'), '{{instance}}'))
+    }, { width: 8, height: 7 }, p.over(perNode('sum', rate('corosync_exporter_notifications_total')), '{{instance}}'))
       .unit('cps'))
     .withPanel(p.lines({
       title: 'HTTP requests',
       description: 'Answers by status code. Normal: only 200, at the rate of the scrapes. 401: wrong password. 429: too many requests, or too many connections from one address.',
-    }, { width: 8, height: 7 }, p.over(ask.sum(ask.rate('corosync_exporter_http_requests_total'), 'instance', 'code'), '{{instance}} {{code}}'))
+    }, { width: 8, height: 7 }, p.over(perNode('sum', rate('corosync_exporter_http_requests_total'), 'code'), '{{instance}} {{code}}'))
       .unit('reqps'))
     .withPanel(p.lines({
       title: 'CPU',
       description: 'The CPU time of the exporter. Normal: far below 1 %.',
-    }, { width: 8, height: 7 }, p.over(ask.of(ask.rate('process_cpu_seconds_total')), '{{instance}}'))
+    }, { width: 8, height: 7 }, p.over(rate('process_cpu_seconds_total'), '{{instance}}'))
       .unit('percentunit'))
     .withPanel(p.lines({
       title: 'Memory',
@@ -388,13 +399,13 @@ function exporter(builder: dashboard.DashboardBuilder): void {
       { field: 'Value #I', name: 'Last reload', words: mapping(words.reload) },
       { field: 'cipher', name: 'Encryption' },
     ],
-    ask.max(ask.series('corosync_exporter_build_info'), 'instance', 'version', 'revision'),
-    ask.max(ask.series('corosync_config_version'), 'instance'),
-    ask.max(ask.series('corosync_config_token_timeout_seconds'), 'instance'),
-    ask.max(ask.series('corosync_config_consensus_timeout_seconds'), 'instance'),
-    ask.max(ask.series('corosync_ring_sequence'), 'instance'),
-    ask.max(ask.series('corosync_ipc_connections'), 'instance'),
-    ask.max(ask.series('corosync_config_checksum'), 'instance'),
-    ask.max(ask.series('corosync_config_crypto_info'), 'instance', 'cipher'),
-    ask.max(ask.series('corosync_config_last_reload_successful'), 'instance')));
+    perNode('max', each('corosync_exporter_build_info'), 'version', 'revision'),
+    perNode('max', each('corosync_config_version')),
+    perNode('max', each('corosync_config_token_timeout_seconds')),
+    perNode('max', each('corosync_config_consensus_timeout_seconds')),
+    perNode('max', each('corosync_ring_sequence')),
+    perNode('max', each('corosync_ipc_connections')),
+    perNode('max', each('corosync_config_checksum')),
+    perNode('max', each('corosync_config_crypto_info'), 'cipher'),
+    perNode('max', each('corosync_config_last_reload_successful'))));
 }

@@ -3,34 +3,57 @@
 import * as dashboard from '@grafana/grafana-foundation-sdk/dashboard';
 import { CLUSTER_UID, FLEET_UID, cluster, frame, job } from './frame';
 import * as p from './panels';
-import { Questions, Trouble } from './promql';
-import { colours, mapping, thresholds, unknownMapping, verdictMapping, words } from './words';
-
-// More new rings within an hour than the restart of a node causes.
-const FLAPPING = 5;
+import { NODE, Questions, is, orNameless } from './promql';
+import { NodeState, Trouble, colours, mapping, thresholds, unknownMapping, verdictMapping, words } from './words';
 
 const ask = new Questions(['job'], ['job', 'cluster']);
 
-const orNone = (vector: string): string => `(${vector} or ${ask.knownClusters()} * 0)`;
+const quorate = ask.series('corosync_quorate');
+const atRisk = `${ask.series('corosync_quorum_at_risk')} == 1`;
+const warnings = ask.series('corosync_config_finding', 'severity="warning"');
+const missing = `${ask.members()} == 0`;
 
-const missing = orNone(ask.by('count', ask.missing()));
-const silent = orNone(ask.by('count', ask.silentTargets()));
-const changes = ask.max(ask.increase('corosync_membership_changes_total', '1h'));
-const unsafe = ask.by('count', ask.findings('warning'));
+const mostOf = (family: string, range: string): string => ask.of('max', ask.newest(`increase(${ask.series(family)}[${range}])`));
+
+// The clusters in which any node meets any of the conditions.
+const anyNode = (conditions: string[], ...labels: string[]): string => ask.of('group', ask.newest(conditions.join('\nor '), ...labels));
+
+// Like the alert CorosyncMembershipFlapping: more than three times. increase() extrapolates.
+const flapping = anyNode([`increase(${ask.series('corosync_node_leaves_total')}[30m]) > 3.5`], ...NODE);
+
+const lessRedundant = anyNode([
+  `${ask.series('corosync_node_member')} == 0`,
+  `${ask.series('corosync_link_connected')} == 0 and ${ask.series('corosync_link_enabled')} == 1`,
+  `${ask.series('corosync_rrp_ring_faulty')} == 1`,
+  `${ask.series('corosync_qdevice_casting_vote')} == 0 and on (job, instance) ${ask.series('corosync_qdevice_info')}`,
+], ...NODE, 'link', 'ring');
+
+const unsafeOrReset = anyNode([
+  warnings,
+  `${ask.series('corosync_config_last_reload_successful')} == 0`,
+  `abs(${ask.series('corosync_exporter_time_seconds')} - ${ask.series('corosync_host_last_reset_detected_timestamp_seconds')}) < 3600`,
+], 'check', 'severity');
+
 const trouble = [
-  `${ask.split()} * 0 + ${Trouble.Split}`,
-  `(${ask.verdict()} <= 0) + ${Trouble.NoQuorum}`, // or Unknown, because NobodyAnswers is 1 less
-  `(${ask.quoratePart()} < 1) * 0 + ${Trouble.AtRisk}`,
-  `${ask.atRisk()} * 0 + ${Trouble.AtRisk}`,
-  `${ask.by('group', ask.missing())} * 0 + ${Trouble.Look}`,
-  `${ask.by('group', ask.silentTargets())} * 0 + ${Trouble.Look}`,
-  `${ask.lessRedundant()} * 0 + ${Trouble.Look}`,
-  `${unsafe} * 0 + ${Trouble.Look}`,
-  `${ask.reloadFailed()} * 0 + ${Trouble.Look}`,
-  `${ask.justReset()} * 0 + ${Trouble.Look}`,
-  `(${changes} >= ${FLAPPING}) * 0 + ${Trouble.Look}`,
-  `${ask.knownClusters()} * 0 + ${Trouble.Fine}`,
-].join(' or ');
+  is(Trouble.Split, ask.split()),
+  is(Trouble.NoQuorum, `${ask.of('max', ask.newest(quorate))} == 0`),
+  is(Trouble.Unknown, `${ask.by('max', ask.answers())} == 0`),
+  is(Trouble.Unknown, anyNode([ask.inDoubt()])),
+  is(Trouble.AtRisk, anyNode([atRisk, `${quorate} == 0`])),
+  is(Trouble.Look, lessRedundant),
+  is(Trouble.Look, unsafeOrReset),
+  is(Trouble.Look, flapping),
+  `${ask.by('min', ask.answers())} == bool 0`, // Look if a node is silent, otherwise Fine
+];
+
+// If all clusters are selected, also the targets whose cluster is unknown.
+function silentNodes(): string {
+  const silent = (...matchers: string[]): string => ask.newest([
+    is(NodeState.ExporterDown, `${ask.series('up', ...matchers)} == 0`),
+    is(NodeState.CorosyncSilent, `${ask.series('corosync_up', ...matchers)} == 0`),
+  ].join(' or '));
+  return ask.by('max', `${ask.remembered(silent())}\nor on (job, instance) ${silent('cluster=~"$cluster"')}`, 'instance');
+}
 
 const TO_CLUSTER = {
   title: 'Open this cluster',
@@ -61,31 +84,31 @@ function counts(builder: dashboard.DashboardBuilder): void {
   builder.withPanel(p.tiles({
     title: 'Clusters',
     description: 'Clusters of which an exporter has answered within the last day, and silent ones whose targets have the label cluster.',
-  }, { width: 4, height: 4 }, p.now(`count(${ask.knownClusters()})`, 'clusters'))
+  }, { width: 4, height: 4 }, p.now(`count(${ask.by('group', ask.answers())})`, 'clusters'))
     .textMode(p.valueOnly)
     .colorMode(p.plainNumbers)
     .noValue('None'));
   count(builder, 'Without quorum',
-    'Clusters without a quorate node, or without a node that answers. Normal: 0.',
-    `count(${ask.verdict()} <= 0) or vector(0)`, colours.bad);
+    'Clusters in which no node is known to have quorum. Normal: 0.',
+    `count(${ask.by('max', ask.answers(is(0, ask.unsettled()), quorate))} == 0) or vector(0)`, colours.bad);
   count(builder, 'At risk',
     'Clusters in which a vote is missing, and the next failure may end quorum. Normal: 0.',
-    `count(${ask.atRisk()}) or vector(0)`, colours.warning);
+    `count(${anyNode([atRisk])}) or vector(0)`, colours.warning);
   count(builder, 'Flapping',
-    `Clusters with ${FLAPPING} or more membership changes within the last hour. Normal: 0.`,
-    `count(${changes} >= ${FLAPPING}) or vector(0)`, colours.warning);
+    'Clusters with a node that has left more than three times within half an hour. Normal: 0.',
+    `count(${flapping}) or vector(0)`, colours.warning);
   count(builder, 'Missing members',
     'Nodes that are not members of their cluster. Normal: 0.',
-    `sum(${missing}) or vector(0)`, colours.warning);
+    `count(${missing}) or vector(0)`, colours.warning);
   count(builder, 'Silent nodes',
     'Nodes whose exporter or corosync does not answer. Normal: 0.',
-    `count(group by (job, instance) (${ask.silence()})) or vector(0)`, colours.silent);
+    `count(${silentNodes()}) or vector(0)`, colours.silent);
 }
 
 function clusters(builder: dashboard.DashboardBuilder): void {
   builder.withPanel(p.list({
     title: 'Clusters, worst first',
-    description: 'Split brain: two parts of the cluster are quorate. No quorum: no node is quorate. Unknown: no node answers. At risk: the next failure may end quorum, or some nodes are not quorate. Check: a node is missing or silent, a link is down, a ring is faulty, the vote of the quorum device is missing, corosync could not apply its new configuration, a check of the configuration warns, a machine was reset within the last hour, or the membership changes too often. Last reset: when a machine last stopped without a shutdown. The time without quorum is that of the worst node that answers now, in the selected time range; a node that reboots has no quorum for some seconds. Click a cluster to open its dashboard. Normal: all fine.',
+    description: 'Split brain: two parts of the cluster are quorate. No quorum: no node is quorate. Unknown: no node answers, or a node is stuck in a change of the membership. At risk: the next failure may end quorum, or some nodes are not quorate. Check: a node is missing or silent, a link is down, a ring is faulty, the vote of the quorum device is missing, corosync could not apply its new configuration, a check of the configuration warns, a machine was reset within the last hour, or a node leaves again and again. Last reset: when a machine last stopped without a shutdown. The time without quorum is that of the worst node that answers now, in the selected time range; a node that reboots has no quorum for some seconds. Click a cluster to open its dashboard. Normal: all fine.',
   }, { width: 24, height: 12 }, [
     { field: 'cluster', name: 'Cluster', link: TO_CLUSTER },
     { field: 'job', name: 'Job', width: 95 },
@@ -94,20 +117,23 @@ function clusters(builder: dashboard.DashboardBuilder): void {
     { field: 'Value #C', name: 'Votes to spare', width: 120, words: unknownMapping, steps: thresholds(colours.bad, [0, colours.warning], [1, 'transparent']) },
     { field: 'Value #D', name: 'Missing', width: 80, steps: thresholds('transparent', [1, colours.warning]) },
     { field: 'Value #E', name: 'Silent', width: 70, steps: thresholds('transparent', [1, colours.silent]) },
-    { field: 'Value #F', name: 'Changes, 1 h', width: 115, decimals: 0, steps: thresholds('transparent', [FLAPPING, colours.warning]) },
+    { field: 'Value #F', name: 'Changes, 1 h', width: 115, decimals: 0 },
     { field: 'Value #G', name: 'Without quorum', width: 130, unit: 's', decimals: 1, steps: thresholds('transparent', [0.001, colours.warning]) },
     { field: 'Value #H', name: 'Last reset', width: 145, unit: 'dateTimeFromNow' },
     { field: 'Value #I', name: 'Config warnings', width: 130, steps: thresholds('transparent', [1, colours.warning]) },
-  ],
-  trouble,
-  ask.verdict(),
-  ask.spare(),
-  missing,
-  silent,
-  changes,
-  ask.max(ask.increase('corosync_quorum_lost_seconds_total', '$__range')),
-  `${ask.max(ask.series('corosync_host_last_reset_timestamp_seconds'))} * 1000`,
-  `${unsafe} or ${ask.by('group', ask.of(ask.series('corosync_votequorum_expected_votes')))} * 0`)
+  ], ...[
+    trouble,
+    ask.verdict(),
+    ask.spare(),
+    ask.by('sum', `${ask.members()} == bool 0`),
+    ask.by('sum', `${ask.answers()} == bool 0`),
+    mostOf('corosync_membership_changes_total', '1h'),
+    mostOf('corosync_quorum_lost_seconds_total', '$__range'),
+    `${ask.by('max', ask.remembered(ask.newest(ask.series('corosync_host_last_reset_timestamp_seconds'), 'quorum')))} * 1000`,
+    // No warning counts as 0 only if the exporter has read the votes, which the checks need.
+    ask.by('sum', ask.of('max',
+      ask.newest(`${warnings} or ${ask.series('corosync_votequorum_expected_votes')} * 0`, 'check', 'severity'), 'check')),
+  ].map((one) => Array.isArray(one) ? one.map(orNameless) : orNameless(one)))
     .sortBy(p.sorted(['State', 'descending'], ['Votes to spare', 'ascending'], ['Cluster', 'ascending']))
     .noValue('No cluster: does Prometheus scrape corosync-exporter?'));
 }
@@ -121,7 +147,7 @@ function details(builder: dashboard.DashboardBuilder): void {
       { field: 'cluster', name: 'Cluster', link: TO_CLUSTER },
       { field: 'job', name: 'Job' },
       { field: 'node', name: 'Node' },
-    ], ask.missing())
+    ], missing)
       .noValue('None'))
     .withPanel(p.list({
       title: 'Silent nodes',
@@ -131,17 +157,17 @@ function details(builder: dashboard.DashboardBuilder): void {
       { field: 'job', name: 'Job' },
       { field: 'instance', name: 'Node' },
       { field: 'Value', name: 'State', words: mapping(words.silence) },
-    ], ask.silence())
+    ], silentNodes())
       .noValue('None'))
     .withPanel(p.timeline({
       title: 'Clusters with nodes that are not quorate',
-      description: 'Clusters with a node that answers, but is not quorate. In the gaps of a cluster, all its nodes were quorate, or none answered. Normal: only the line "all clusters", without gaps.',
-    }, { width: 24, height: 8 }, p.over(ask.orOnly(`${ask.quoratePart()} < 1`, 'cluster', 'all clusters', 1), '{{cluster}}'))
+      description: 'Clusters with a node that answers, but is not quorate, or whose quorum is in doubt. In the gaps of a cluster, all its nodes were quorate, or none answered. Normal: only the line "all clusters", without gaps.',
+    }, { width: 24, height: 8 }, p.over(ask.orOnly(`${ask.quorum()} != 1`, 'cluster', 'all clusters', 1), '{{cluster}}'))
       .mappings(verdictMapping))
     .withPanel(p.bars({
       title: 'Membership changes of the ten most unstable clusters',
       description: 'From the node with the highest count. Normal: none, and a few if a node restarts.',
     }, { width: 24, height: 8 }, p.over(
-      `topk(10, ${ask.max(ask.increase('corosync_membership_changes_total'))} > 0)`, '{{cluster}}'))
+      `topk(10, ${mostOf('corosync_membership_changes_total', '$__rate_interval')} > 0)`, '{{cluster}}'))
       .noValue('None'));
 }

@@ -2,7 +2,7 @@
 // The parts that all dashboards share: settings, variables and annotations.
 import type { Builder } from '@grafana/grafana-foundation-sdk/cog';
 import * as dashboard from '@grafana/grafana-foundation-sdk/dashboard';
-import { type Questions, clusterNames, jobsWithin, targetsOf } from './promql';
+import { type Questions, jobs, targets } from './promql';
 import { colours } from './words';
 
 export const CLUSTER_UID = 'corosync-cluster';
@@ -34,9 +34,9 @@ export function frame({ uid, title, description, variables, marksMembership }: F
       mark('Quorum lost', colours.bad, `${moment('quorum', ask, 0)} * 1000`),
       mark('Quorum gained', colours.good, `${moment('quorum', ask, 1)} * 1000`),
       mark('Last entry before a reset', colours.warning,
-        `${ask.max(ask.series('corosync_host_last_reset_timestamp_seconds'), 'instance')} * 1000`),
+        `${ask.by('max', ask.remembered(ask.series('corosync_host_last_reset_timestamp_seconds')), 'instance')} * 1000`),
       mark('Corosync was not scheduled', colours.silent,
-        `${ask.max(ask.series('corosync_scheduling_pause_last_timestamp_seconds'), 'instance')} * 1000`),
+        `${ask.of('max', ask.series('corosync_scheduling_pause_last_timestamp_seconds'), 'instance')} * 1000`),
     ]);
 }
 
@@ -46,9 +46,9 @@ function datasource(): Builder<dashboard.VariableModel> {
   return new dashboard.DatasourceVariableBuilder('datasource').label('Data source').type('prometheus');
 }
 
-export const job = query('job', ...labelOf('job', jobsWithin('$__range')));
-export const cluster = query('cluster', ...labelOf('cluster', clusterNames('$__range')));
-export const instance = query('instance', ...labelOf('instance', targetsOf('$__range')));
+export const job = query('job', ...labelOf('job', jobs()));
+export const cluster = query('cluster', ...labelOf('cluster', targets('.*')));
+export const instance = query('instance', ...labelOf('instance', targets('$cluster')));
 
 // The query for the values of a label, and the regular expression that extracts them from the result.
 function labelOf(label: string, vector: string): [string, string] {
@@ -65,8 +65,9 @@ function query(name: 'job' | 'cluster' | 'instance', question: string, regex: st
     .sort(dashboard.VariableSort.AlphabeticalAsc)
     .multi(true)
     .includeAll(true);
-  // For "All" instances, Grafana lists those of the chosen clusters. Otherwise, the queries would read all nodes.
-  return name === 'instance' ? variable : variable.allValue(name === 'cluster' ? '.*' : '.+'); // a cluster may have no name
+  // For "All" jobs and instances, Grafana lists those that the variable has found. So `up` is only that of exporters,
+  // and the instances are those of the chosen clusters.
+  return name === 'cluster' ? variable.allValue('.*') : variable; // a cluster may have no name
 }
 
 // --- annotations ---
@@ -76,8 +77,8 @@ function query(name: 'job' | 'cluster' | 'instance', question: string, regex: st
 // and Grafana would shade the time between the two.
 function moment(what: 'membership' | 'quorum', ask: Questions, quorate?: 0 | 1): string {
   const changed = ask.series(`corosync_${what}_last_change_timestamp_seconds`);
-  return ask.max(quorate === undefined ? changed
-    : `(${changed} and on (job, instance) ${ask.series('corosync_quorate')} == ${quorate})`, 'instance');
+  return ask.of('max', quorate === undefined ? changed
+    : `${changed} and ${ask.series('corosync_quorate')} == ${quorate}`, 'instance');
 }
 
 // An annotation at the time that `expr` returns, in milliseconds since the epoch.

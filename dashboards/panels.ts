@@ -31,8 +31,32 @@ function rows(expr: string): DataqueryBuilder {
   return now(expr, '').format(PromQueryFormat.Table);
 }
 
-function lettered(queries: DataqueryBuilder[]): Builder<Dataquery>[] {
-  return queries.map((query, index) => query.refId(String.fromCharCode(65 + index)).datasource(DATASOURCE));
+// A list of queries yields one value, the highest. They share a letter: A1, A2, ……
+type Query = DataqueryBuilder | DataqueryBuilder[];
+
+function letter(index: number): string {
+  return String.fromCharCode(65 + index);
+}
+
+function lettered(queries: Query[]): Builder<Dataquery>[] {
+  return queries
+    .flatMap((query, index) => Array.isArray(query)
+      ? query.map((part, number) => part.refId(`${letter(index)}${number + 1}`))
+      : query.refId(letter(index)))
+    .map((query) => query.datasource(DATASOURCE));
+}
+
+// --- transformations ---
+
+const merge = { id: 'merge', options: {} };
+
+// Adds a field with the highest number of each row. By default, it reads all fields, and has the name Max.
+function highest(alias?: string, include?: string[]): dashboard.DataTransformerConfig {
+  return { id: 'calculateField', options: { mode: 'reduceRow', reduce: { reducer: 'max', include }, alias, timeSeries: false } };
+}
+
+function only(names: string[]): dashboard.DataTransformerConfig {
+  return { id: 'filterFieldsByName', options: { include: { names } } };
 }
 
 // --- panels ---
@@ -64,7 +88,7 @@ interface Common<B> extends Builder<dashboard.Panel> {
   height(height: number): B;
 }
 
-function base<B extends Common<B>>(panel: B, text: Text, place: Place, queries: DataqueryBuilder[]): B {
+function base<B extends Common<B>>(panel: B, text: Text, place: Place, queries: Query[]): B {
   return panel
     .title(text.title)
     .description(text.description)
@@ -75,7 +99,7 @@ function base<B extends Common<B>>(panel: B, text: Text, place: Place, queries: 
 }
 
 // One large value, or one tile for each series.
-export function tiles(text: Text, place: Place, ...queries: DataqueryBuilder[]): stat.PanelBuilder {
+export function tiles(text: Text, place: Place, ...queries: Query[]): stat.PanelBuilder {
   return base(new stat.PanelBuilder(), text, place, queries)
     .unit('short')
     .colorMode(common.BigValueColorMode.Background)
@@ -85,6 +109,14 @@ export function tiles(text: Text, place: Place, ...queries: DataqueryBuilder[]):
     .reduceOptions(new common.ReduceDataOptionsBuilder().calcs(['lastNotNull']).values(false))
     .colorScheme(coloured(dashboard.FieldColorModeId.Thresholds))
     .thresholds(thresholds(colours.good));
+}
+
+// One tile for each cluster, with the highest result of the queries.
+export function clusterTiles(text: Text, place: Place, expressions: string[]): stat.PanelBuilder {
+  return tiles(text, place, expressions.map(rows))
+    .transformations([merge, highest(), only(['cluster', 'Max'])])
+    .reduceOptions(new common.ReduceDataOptionsBuilder().calcs([]).values(true).limit(1000))
+    .overrideByName('cluster', [{ id: 'unit', value: 'string' }, { id: 'mappings', value: [] }]); // even if it is named 1
 }
 
 function legendBelow(): common.VizLegendOptionsBuilder {
@@ -164,21 +196,25 @@ export interface Column {
 }
 
 // A table of present values, with only these columns, in this order. With several queries, rows with the same
-// labels are merged, and the values of the queries are in the columns `Value #A`, `Value #B`, ……
-export function list(text: Text, place: Place, columns: Column[], ...expressions: string[]): table.PanelBuilder {
-  const panel = base(new table.PanelBuilder(), text, place, expressions.map(rows))
+// labels are merged, and the values of the queries are in the columns `Value #A`, `Value #B`, …… A list of
+// queries fills one column with its highest result.
+export function list(text: Text, place: Place, columns: Column[], ...expressions: (string | string[])[]): table.PanelBuilder {
+  const panel = base(new table.PanelBuilder(), text, place, expressions.map((one) => Array.isArray(one) ? one.map(rows) : rows(one)))
     .unit('none')
     .showHeader(true)
     .cellHeight(common.TableCellHeight.Sm)
     .colorScheme(coloured(dashboard.FieldColorModeId.Thresholds))
     .thresholds(thresholds('text'));
   if (expressions.length > 1) {
-    panel.withTransformation({ id: 'merge', options: {} });
+    panel.withTransformation(merge);
   }
-  panel.withTransformation({
-    id: 'filterFieldsByName',
-    options: { include: { names: columns.map(({ field }) => field) } },
+  expressions.forEach((parts, index) => {
+    if (Array.isArray(parts)) {
+      const field = `Value #${letter(index)}`;
+      panel.withTransformation(highest(field, parts.map((_, number) => `${field}${number + 1}`)));
+    }
   });
+  panel.withTransformation(only(columns.map(({ field }) => field)));
   panel.withTransformation({
     id: 'organize',
     options: {

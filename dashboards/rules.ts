@@ -22,7 +22,10 @@ const PANELS = ['row', 'stat', 'state-timeline', 'table', 'timeseries'];
 const NEWEST_SCHEMA = 39;
 
 // The units that we use. Grafana would display an unknown unit as a suffix.
-const UNITS = ['none', 'short', 's', 'bytes', 'Bps', 'pps', 'cps', 'reqps', 'percentunit', 'dateTimeFromNow'];
+const UNITS = ['none', 'short', 's', 'bytes', 'Bps', 'pps', 'cps', 'reqps', 'percentunit', 'dateTimeFromNow', 'string'];
+
+// In characters, with white space folded. Nobody can check a longer query: split it, or let the exporter state the fact.
+const LONGEST_QUERY = 1000;
 
 // Grafana's variables, with example values for the parser.
 const BUILT_IN: Record<string, string> = { __rate_interval: '5m', __range: '3h', __url_time_range: '' };
@@ -66,7 +69,7 @@ function variablesOf(dashboard: model.Dashboard): model.VariableModel[] {
 }
 
 // What Grafana inserts for "All"; without a value, it lists all values.
-const ALL = new Map([['job', '.+'], ['cluster', '.*']]);
+const ALL = new Map([['cluster', '.*']]);
 
 function variableFaults(dashboard: model.Dashboard, families: Families): string[] {
   const variables = variablesOf(dashboard);
@@ -178,7 +181,12 @@ function expressionFaults(expr: string, chosenBy: string[], dashboard: model.Das
   const known = [...variablesOf(dashboard).map(({ name }) => name), ...Object.keys(BUILT_IN)];
   const unknown = [...expr.matchAll(/\$\{?([A-Za-z_]\w*)/g)].map((match) => match[1] ?? '')
     .filter((name) => !known.includes(name)).map((name) => `unknown variable $${name}`);
-  return [...unknown, ...queryFaults(expr, chosenBy, families)];
+  const { length } = expr.replace(/\s+/g, ' ');
+  return [
+    ...unknown,
+    ...unless(length <= LONGEST_QUERY, `is too long: ${length} characters, of at most ${LONGEST_QUERY}`),
+    ...queryFaults(expr, chosenBy, families),
+  ];
 }
 
 interface Node {

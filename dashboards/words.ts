@@ -3,7 +3,35 @@
 // colour-blind people can distinguish. They always come with a text or a number of the same meaning.
 import type { Builder } from '@grafana/grafana-foundation-sdk/cog';
 import * as dashboard from '@grafana/grafana-foundation-sdk/dashboard';
-import { NodeState, Trouble, Verdict } from './promql';
+
+export const NodeState = {
+  NoQuorum: 0,
+  Quorate: 1,
+  CorosyncSilent: 2,
+  ExporterDown: 3,
+  NoProvider: 4,
+  WaitsForAll: 5,
+  InDoubt: 6,
+} as const;
+
+// If several verdicts or troubles apply, the highest counts.
+export const Verdict = {
+  NobodyAnswers: -1,
+  NoProvider: -0.5,
+  NoQuorum: 0,
+  Quorate: 1,
+  InDoubt: 2,
+  Split: 3,
+} as const;
+
+export const Trouble = {
+  Fine: 0,
+  Look: 1,
+  AtRisk: 2,
+  Unknown: 3,
+  NoQuorum: 4,
+  Split: 5,
+} as const;
 
 export const colours = {
   good: '#0072B2',
@@ -23,12 +51,14 @@ export const words = {
     [NodeState.WaitsForAll, 'NO QUORUM, waits for all votes', colours.bad],
     [NodeState.CorosyncSilent, 'Corosync silent', colours.silent],
     [NodeState.ExporterDown, 'Exporter down', colours.silent],
+    [NodeState.InDoubt, 'Quorum in doubt', colours.warning],
     [NodeState.NoProvider, 'No provider', colours.none],
   ],
   verdict: [
     [Verdict.Split, 'SPLIT: two parts are quorate', colours.bad],
     [Verdict.Quorate, 'Yes', colours.good],
     [Verdict.NoQuorum, 'NO', colours.bad],
+    [Verdict.InDoubt, 'In doubt', colours.warning],
     [Verdict.NobodyAnswers, 'Unknown: no node answers', colours.silent],
     [Verdict.NoProvider, 'No quorum provider', colours.none],
   ],

@@ -29,8 +29,8 @@ const theme = data.createTheme({ colors: { mode: 'dark' } });
 // --- settings that Grafana's server or application makes at the start ---
 
 function setUp(): void {
-  const { mergeTransformer, filterFieldsByNameTransformer, organizeFieldsTransformer } = data.standardTransformers;
-  data.standardTransformersRegistry.setInit(() => [mergeTransformer, filterFieldsByNameTransformer, organizeFieldsTransformer]
+  const { mergeTransformer, calculateFieldTransformer, filterFieldsByNameTransformer, organizeFieldsTransformer } = data.standardTransformers;
+  data.standardTransformersRegistry.setInit(() => [mergeTransformer, calculateFieldTransformer, filterFieldsByNameTransformer, organizeFieldsTransformer]
     .map((transformation: any) => ({ id: transformation.id, name: transformation.name, transformation })) as any);
   const plain = (id: string, path = id, isCustom = false): any =>
     ({ id, path, isCustom, name: id, shouldApply: () => true, process: data.identityOverrideProcessor });

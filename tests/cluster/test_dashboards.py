@@ -16,7 +16,7 @@ from waiting import wait_until
 
 DASHBOARDS = pathlib.Path(__file__).resolve().parents[2] / 'dashboards'
 
-# The same nodes twice: without and with a label for the cluster.
+# The same nodes twice: without and with a label for the cluster. And another program, which is down.
 CONF = '''
 global:
   scrape_interval: 1s
@@ -24,9 +24,14 @@ scrape_configs:
   - job_name: corosync
     static_configs:
       - targets: [{targets}]
+        labels: {{{labels} cluster: '{cluster}'}}
   - job_name: labelled
     static_configs:
       - targets: [{targets}]
+        labels: {{{labels} cluster: site-a}}
+  - job_name: other
+    static_configs:
+      - targets: ['127.0.0.1:1']
         labels: {{cluster: site-a}}
 '''
 PORT = case.FIRST_PORT + 10
@@ -36,16 +41,21 @@ CLUSTERS = {('corosync', 'lab'), ('labelled', 'site-a')}
 UNANSWERED = {
     ('Corosync / Cluster', 'Votes of the quorum device', 'A'): 'the lab has no quorum device',
     ('Corosync / Cluster', 'Versions and settings', 'I'): 'corosync has not reloaded its configuration',
+    ('Corosync / Cluster', 'Is the cluster quorate?', 'A1'): 'SplitTest has the split',
+    ('Corosync / All clusters', 'Clusters, worst first', 'A1'): 'SplitTest has the split',
+    ('Corosync / All clusters', 'Clusters, worst first', 'B1'): 'SplitTest has the split',
+    ('Corosync / All clusters', 'Clusters, worst first', 'A4'): 'UnsettledTest has the doubt',
+    ('Corosync / All clusters', 'Clusters, worst first', 'A8'): 'FlappingTest has a node that flaps',
 }
 
 # Labels that may be missing, because Prometheus may not know them.
 SOMETIMES = {
     ('Corosync / All clusters', 'Silent nodes', 'A'): {'cluster'},
-    ('Corosync / Cluster', 'Missing nodes', 'A'): {'node'},
 }
 
 SCRAPED_SECONDS = 5  # until Prometheus has scraped and stored a change
-SPLIT_SECONDS = 75  # a split is shown after this time; see split() in promql.ts
+SPLIT_SECONDS = 15  # a split is shown after this time; see split() in promql.ts
+UNSETTLED_SECONDS = 30  # the same for a quorum in doubt
 
 
 @dataclasses.dataclass(frozen=True)
@@ -56,11 +66,11 @@ class Question:
     expression: str
     shown: frozenset  # the labels that the panel shows for each series
     drawn: bool = False  # the panel draws a graph, with a name from these labels for each series
+    part_of: str = ''  # the value that the panel shows is the highest of all queries with this letter
 
-    def asked(self, range_seconds, cluster='.*'):
+    def asked(self, range_seconds, **variables):
         """The expression as Grafana sends it, with values for the variables."""
-        values = {'job': '.+', 'instance': '.+', 'cluster': cluster,
-                  '__rate_interval': '5s', '__range': f'{range_seconds:.0f}s'}
+        values = variables | {'__rate_interval': '5s', '__range': f'{range_seconds:.0f}s'}
         return re.sub(r'\$([a-z_]+)', lambda match: values[match[1]], self.expression)
 
 
@@ -74,7 +84,8 @@ def questions():
         for panel in dashboard['panels']:
             for number, target in enumerate(panel.get('targets', [])):
                 yield Question(title, panel['title'], target['refId'], target['expr'],
-                               _shown(panel, target, number), panel['type'] != 'table')
+                               _shown(panel, target, number), target.get('format') != 'table',
+                               _part_of(panel, target['refId']))
         for mark in dashboard['annotations']['list']:
             yield Question(title, 'mark', mark['name'], mark['expr'], _named_in(mark['textFormat']))
         for variable in dashboard['templating']['list']:
@@ -83,8 +94,20 @@ def questions():
                                frozenset({variable['name']}))
 
 
+def _part_of(panel, ref):
+    """The letter of the value into which a transformation of the panel takes the result of this query."""
+    for step in panel.get('transformations', []):
+        options = step['options']
+        if step['id'] == 'calculateField' and options['reduce']['reducer'] == 'max':
+            if 'include' not in options['reduce']:
+                return 'A'
+            if f'Value #{ref}' in options['reduce']['include']:
+                return options['alias'].removeprefix('Value #')
+    return ref
+
+
 def _shown(panel, target, number):
-    if panel['type'] != 'table':
+    if target.get('format') != 'table':
         return _named_in(target['legendFormat'])
     # Each column of a table is the value of a query, or a label that at least one query groups by.
     columns = {override['matcher']['options'] for override in panel['fieldConfig']['overrides']}
@@ -105,17 +128,44 @@ class DashboardsCase(case.ClusterCase):
     def _start(self, *flags_of_3):
         self.exporters = {node: self._start_exporter(node, *(flags_of_3 if node == 3 else ()))
                           for node in self.lab.nodes}
-        targets = ', '.join(f'"{_address(node)}:{PORT}"' for node in self.lab.nodes)
         self.questions = {(question.dashboard, question.panel, question.ref): question
                           for question in questions()}
         self.start = time.time()
+        self._start_prometheus()
+
+    def _start_prometheus(self, labels='', cluster=''):
+        """`labels` are for all exporters, `cluster` for those of the first job."""
+        targets = ', '.join(f'"{_address(node)}:{PORT}"' for node in self.lab.nodes)
+        self.clusters = {('corosync', cluster or 'lab'), ('labelled', 'site-a')}
         self.prometheus = Prometheus.inside(self.lab, 1, self.work,
-                                            CONF.format(targets=targets))
+                                            CONF.format(targets=targets, labels=labels, cluster=cluster))
         self.addCleanup(self.prometheus.stop)
 
+    def _variables(self, cluster):
+        """With all jobs and instances selected. Grafana then lists the values that their queries find."""
+        variables = {'cluster': cluster}
+        for name in ('job', 'instance'):
+            found = self._ask(self.questions['Corosync / Cluster', 'variable', name], variables)
+            variables[name] = '|'.join(labels[name] for labels, _ in found)
+        return variables
+
+    def _ask(self, question, variables):
+        return self.prometheus.now(question.asked(time.time() - self.start + 1, **variables)) or []
+
     def _now(self, panel, ref, dashboard='Corosync / Cluster', cluster='.*'):
-        question = self.questions[dashboard, panel, ref]
-        return self.prometheus.now(question.asked(time.time() - self.start + 1, cluster)) or []
+        parts = [question for question in self.questions.values()
+                 if (question.dashboard, question.panel, question.part_of) == (dashboard, panel, ref)]
+        self.assertTrue(parts, f'{panel} has no query {ref}')
+        variables = self._variables(cluster)
+        results = sorted((value, sorted(labels.items())) for part in parts for labels, value in self._ask(part, variables))
+        highest = {tuple(labels): value for value, labels in results}
+        return [(dict(labels), value) for labels, value in highest.items()]
+
+    def _count(self, tile):
+        return sum(value for _, value in self._now(tile, 'A', 'Corosync / All clusters'))
+
+    def _node_states(self, cluster='lab'):
+        return {_node(labels): value for labels, value in self._now('State of each node', 'A', cluster=cluster)}
 
     def _fleet(self, ref):
         """A column of the table of clusters: {(job, cluster): value}."""
@@ -125,11 +175,11 @@ class DashboardsCase(case.ClusterCase):
     def _silent_nodes(self):
         """The silent nodes of each cluster, if only that one is selected."""
         nodes = []
-        for job, cluster in CLUSTERS:
+        for job, cluster in self.clusters:
             silent = [labels for labels, _ in
                       self._now('Silent nodes', 'A', 'Corosync / All clusters', cluster)]
             self.assertLessEqual({labels['job'] for labels in silent}, {job}, 'of another cluster')
-            nodes.append({int(re.match(r'10\.77\.0\.(\d+)', labels['instance'])[1]) for labels in silent})
+            nodes.append({_node(labels) for labels in silent})
         self.assertEqual(nodes[0], nodes[1], 'the result must not depend on the label')
         return nodes[0]
 
@@ -139,25 +189,30 @@ class DashboardsCase(case.ClusterCase):
                    case.POLL_SECONDS + SCRAPED_SECONDS, f'the panel shows {answers}', pause=0.5)
 
     def _expect(self, missing, verdict, spare, state, seconds=0):
-        """Waits until the first panels show these values, for both clusters and for each of them."""
+        """Waits until the first panels show these values, for both clusters and for each of them.
+        None stands for unknown."""
         words = {'Split brain': 5, 'No quorum': 4, 'Unknown': 3, 'At risk': 2, 'Check': 1, 'Fine': 0}
 
         def says():
-            for job, cluster in CLUSTERS:
-                def values(panel):
+            for job, cluster in self.clusters:
+                def values(panel, ref='A'):
                     return {(labels['cluster'], labels.get('node')): value
-                            for labels, value in self._now(panel, 'A', cluster=cluster)}
+                            for labels, value in self._now(panel, ref, cluster=cluster)}
                 self.assertEqual(values('Is the cluster quorate?'), {(cluster, None): verdict})
                 self.assertEqual(values('Votes to spare'),
                                  {} if spare is None else {(cluster, None): spare})
-                self.assertEqual(values('Missing nodes'), {(cluster, None): -1} if verdict == -1 else
+                self.assertEqual(values('Missing nodes') | values('Missing nodes', 'B'),
+                                 {(cluster, None): -1} if missing is None else
                                  {(cluster, node): 0 for node in missing})
-            # Five new rings within an hour mean "Check", too. A machine that stalls can cause more of them
+            # A node that leaves four times means "Check", too. A machine that stalls can cause more of that
             # than the test does.
-            is_shaken = any(rings >= 5 for rings in self._fleet('F').values())
-            for ref, value in (('A', max(words[state], int(is_shaken))), ('B', verdict), ('C', spare), ('D', len(missing))):
+            is_shaken = self._count('Flapping') > 0
+            for ref, value in (('A', max(words[state], int(is_shaken))), ('B', verdict), ('C', spare),
+                               ('D', None if missing is None else len(missing))):
                 self.assertEqual(self._fleet(ref), {} if value is None else
-                                 {cluster: value for cluster in CLUSTERS}, ref)
+                                 {cluster: value for cluster in self.clusters}, ref)
+            self.assertEqual(self._count('Clusters'), 2)
+            self.assertEqual(self._count('Without quorum'), 2 if missing is None or verdict == 0 else 0)
             return True
 
         wait_until(says, seconds + 2 * case.NOTICE_SECONDS + SCRAPED_SECONDS, f'the dashboards show: {state}',
@@ -227,17 +282,18 @@ class DashboardsTest(DashboardsCase):
 
         for node in (1, 2):
             self.exporters[node].stop()
-        self._expect(missing=set(), verdict=-1, spare=None, state='Unknown')
+        self._expect(missing=None, verdict=-1, spare=None, state='Unknown')
 
         self._assert_every_question_was_answered()
 
     def _assert_every_question_was_answered(self):
-        end = time.time()
+        end = time.time() + 1  # so that the last step has the present state
         unanswered = set()
         for key, question in self.questions.items():
             # The selection of a typical user: one cluster on its dashboard, all on the other one.
             chosen = 'lab' if question.dashboard == 'Corosync / Cluster' else '.*'
-            answer = self.prometheus.over(question.asked(end - self.start, chosen), self.start, end)
+            answer = self.prometheus.over(question.asked(end - self.start, **self._variables(chosen)),
+                                          self.start, end)
             if not answer:
                 unanswered.add(key)
             names = []
@@ -262,6 +318,87 @@ class SplitTest(DashboardsCase):
         self.addCleanup(self.lab.run, 1, 'iptables', '-D', *rule)
         self.assertIsNotNone(self.lab.run(1, 'iptables', '-A', *rule))
         self._expect(missing={'node1', 'node2'}, verdict=3, spare=0, state='Split brain', seconds=SPLIT_SECONDS)
+
+
+class UnsettledTest(DashboardsCase):
+    """With udpu, a node behind a firewall does not even hear itself. It forms no ring, and stays quorate."""
+
+    CONF = {'totem': lab.UDPU}
+
+    def test_a_quorum_that_is_out_of_date_is_not_green(self):
+        self._start()
+        self._expect(missing=set(), verdict=1, spare=1, state='Fine')
+        self.lab.block(3)
+        self._expect(missing={'node3'}, verdict=2, spare=0, state='Unknown', seconds=UNSETTLED_SECONDS)
+        self.assertEqual(self._node_states(), {1: 1, 2: 1, 3: 6})
+        self.assertEqual({value for _, value in self.prometheus.now('corosync_quorate')}, {1})
+        self.assertEqual([value for _, value in self._now('Clusters with nodes that are not quorate', 'A',
+                                                          'Corosync / All clusters')], [2, 2])
+
+        for node in (1, 2):
+            self.exporters[node].stop()
+        self._expect(missing=None, verdict=2, spare=None, state='Unknown')
+        self._expect_may_stop({})
+
+
+class FlappingTest(DashboardsCase):
+    def test_planned_restarts_are_fine_but_a_node_that_leaves_again_and_again_is_not(self):
+        self._start()
+        self._expect(missing=set(), verdict=1, spare=1, state='Fine')
+        for node in self.lab.nodes:
+            self._restart(node)
+        self.assertGreaterEqual(min(self._fleet('F').values()), 5, 'changes of the membership')
+        self.assertEqual(self._count('Flapping'), 0)
+        for _ in range(3):
+            self._restart(3)
+        self.assertEqual(self._count('Flapping'), 2)
+        self.assertEqual(self._fleet('A'), dict.fromkeys(CLUSTERS, 1))
+
+    def _restart(self, node):
+        self.lab.stop(node)
+        self._expect(missing={f'node{node}'}, verdict=1, spare=0, state='At risk')
+        self.lab.start(node)
+        self._expect(missing=set(), verdict=1, spare=1, state='Fine')
+
+
+class NewLabelsTest(DashboardsCase):
+    def test_the_old_series_do_not_count_after_a_restart_of_prometheus(self):
+        self._start()
+        self._expect(missing=set(), verdict=1, spare=1, state='Fine')
+        wait_until(lambda: len(self.prometheus.now('corosync_quorate == 1')) == 6, SCRAPED_SECONDS, 'all targets are scraped')
+
+        self.prometheus.stop()
+        self.lab.kill(2)
+        self.lab.kill(3)
+        self._start_prometheus(labels='rack: r1,')
+        self._expect(missing={'node2', 'node3'}, verdict=0, spare=-1, state='No quorum')
+        self.assertEqual(self._node_states(), {1: 0, 2: 2, 3: 2})
+        self.assertEqual(len(self.prometheus.now('corosync_quorate{rack=""} == 1')), 6, 'the old series remain')
+        self._ask_everything()
+
+        self.prometheus.stop()
+        self.lab.start(2)
+        self._start_prometheus(labels='rack: r1,', cluster='site-b')
+        self._expect(missing={'node3'}, verdict=1, spare=0, state='At risk')
+        self.assertEqual(self._silent_nodes(), {3})
+        self._ask_everything()
+
+        self.prometheus.stop()
+        for exporter in self.exporters.values():
+            exporter.stop()
+        self._start_prometheus(labels='rack: r2,', cluster='site-b')
+        self._expect(missing=None, verdict=-1, spare=None, state='Unknown')
+        self.assertEqual(self._node_states('site-b'), {1: 3, 2: 3, 3: 3})
+
+    def _ask_everything(self):
+        """Fails if Prometheus refuses a query, as it does a join with two series of a target."""
+        variables = self._variables('.*')
+        for question in self.questions.values():
+            self._ask(question, variables)
+
+
+def _node(labels):
+    return int(re.match(r'10\.77\.0\.(\d+)', labels['instance'])[1])
 
 
 def _address(node):
