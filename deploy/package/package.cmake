@@ -108,7 +108,7 @@ set(data share/${package})
 set(doc share/doc/${package})
 install(TARGETS corosync-exporter DESTINATION bin)
 install(PROGRAMS deploy/may-stop DESTINATION bin RENAME corosync-exporter-may-stop)
-install(FILES deploy/systemd/${package}.service deploy/systemd/${package}-shutdown.target
+install(FILES deploy/systemd/${package}.service deploy/systemd/${package}-order.target
   DESTINATION lib/systemd/system)
 install(FILES deploy/systemd/${package}.sysusers DESTINATION lib/sysusers.d RENAME ${package}.conf)
 install(FILES deploy/systemd/${package}.default DESTINATION /etc/default RENAME ${package})

@@ -20,7 +20,7 @@ BUILD = ROOT / 'build' / 'release'
 PORTABLE = ROOT / 'build' / 'portable'
 PACKAGE = 'prometheus-corosync-exporter'
 SERVICE = f'{PACKAGE}.service'
-TARGET = f'{PACKAGE}-shutdown.target'
+TARGET = f'{PACKAGE}-order.target'
 PORT = 10056
 
 BOOT_SECONDS = 60
