@@ -36,6 +36,7 @@ add_library(model STATIC
   model/node_list.cpp
   model/qnetd_host.cpp
   model/quorum_due.cpp
+  model/retransmits.cpp
   model/risk.cpp
   model/running_configuration.cpp
   model/history.cpp
@@ -58,6 +59,7 @@ target_link_libraries(chronicle PUBLIC model)
 add_library(watch STATIC
   watch/attempts.cpp
   watch/cfg_reader.cpp
+  watch/client_queues.cpp
   watch/cmap_reader.cpp
   watch/cmap_keys.cpp
   watch/collector.cpp

@@ -710,3 +710,15 @@ groups:
           description: >-
             Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} reports a broken network.
             Check that its firewall passes the UDP ports 5405 and up.
+
+      - alert: CorosyncClientStuck
+        expr: (corosync_ipc_queued_messages > 0) * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: A client does not read its messages, so corosync may run out of memory.
+          description: >-
+            Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} holds {{ $value | printf "%.0f" }} messages for {{ $labels.process }}.
+            Find out why that process hangs, and watch corosync's memory.
+          runbook_url: http://{{ $labels.instance }}/runbook#corosyncclientstuck

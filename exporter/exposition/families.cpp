@@ -399,6 +399,11 @@ void add_totem(const FamilySink& sink, const Totem& totem) {
   add_settings(sink, totem.settings);
   add_known(sink, "corosync_ipc_connections", totem.ipc_connections);
   add_known(sink, "corosync_ipc_closed_total", totem.ipc_closed);
+  Family queued{"corosync_ipc_queued_messages"};
+  for (const auto& [client, held] : totem.queued) {
+    queued.add(number(held), {{"process", client}});
+  }
+  queued.give_to(sink);
 }
 
 void add_resets(const FamilySink& sink, const Resets& resets) {

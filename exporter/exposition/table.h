@@ -706,6 +706,14 @@ inline constexpr auto totem_table = std::to_array<Description>({
      .lifetime = Lifetime::reading,
      .help = "Closed connections of clients to corosync.",
      .source = "cmap `stats.ipcs.global.closed`"},
+    {.name = "corosync_ipc_queued_messages",
+     .labels = "process",
+     .unit = "messages",
+     .lifetime = Lifetime::reading,
+     .help =
+         "Messages that corosync holds for clients of that name, because they do not read them.",
+     .more = "Only the eight longest queues that last, of clients of CPG, from corosync 3.1.7 on.",
+     .source = "cmap `stats.ipcs.…queued`"},
 });
 
 inline constexpr auto record_table = std::to_array<Description>({

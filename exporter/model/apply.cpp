@@ -233,6 +233,7 @@ class Transition {
       if (event.totem.records_pauses) {
         count_pauses(event.totem.pauses);
       }
+      state_.present->retransmits.see(event.totem, now_);
       state_.present->totem = std::move(event.totem);
     }
   }

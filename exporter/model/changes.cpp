@@ -51,6 +51,8 @@ constexpr auto change_table = std::to_array<ChangeRow>({
     {ChangeKind::membership_settled, "membership_settled", Weight::good},
     {ChangeKind::network_fault, "network_fault", Weight::warning},
     {ChangeKind::network_fault_over, "network_fault_over", Weight::good},
+    {ChangeKind::client_stuck, "client_stuck", Weight::warning},
+    {ChangeKind::client_stuck_over, "client_stuck_over", Weight::good},
     {ChangeKind::ring_faulty, "ring_faulty", Weight::warning},
     {ChangeKind::ring_recovered, "ring_recovered", Weight::good},
     {ChangeKind::exporter_started, "exporter_started", Weight::info},

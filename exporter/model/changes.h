@@ -54,8 +54,10 @@ enum class ChangeKind {
   reload_failed,
   network_fault,  // corosync suspects a firewall or the network interface
   network_fault_over,
-  ring_faulty,     // `ring`: a redundant ring of corosync 2
-  ring_recovered,  // `ring`
+  client_stuck,       // `process`: corosync holds messages that it does not read
+  client_stuck_over,  // `process`: it has read them, or has gone
+  ring_faulty,        // `ring`: a redundant ring of corosync 2
+  ring_recovered,     // `ring`
   // Only in the record:
   exporter_started,
   exporter_stopped,
@@ -111,6 +113,7 @@ struct Change {
   std::optional<std::uint64_t> sent{};
   std::optional<Signs> signs{};
   std::optional<std::uint32_t> ring{};
+  std::string process{};
   bool operator==(const Change&) const = default;
 };
 

@@ -20,6 +20,7 @@
 
 #include "base/time.h"
 #include "model/facts.h"
+#include "model/retransmits.h"
 #include "model/running_configuration.h"
 #include "model/settlement.h"
 #include "model/shared.h"
@@ -47,6 +48,7 @@ struct Present {
   std::optional<SteadyTime> quorate_since{};  // as far as this connection has seen
   bool has_lost_quorum = false;               // during this connection
   Settlement settlement{};
+  Retransmits retransmits{};
   std::optional<SteadyTime> overdue_told{};  // the beginning of a change that was told as overdue
   bool stuck_told = false;                   // of the current sync
   std::vector<NodeId> voters{};

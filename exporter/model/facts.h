@@ -248,6 +248,7 @@ struct Totem {
   bool records_pauses = true;             // false if this corosync may be too old for that
   std::optional<std::uint64_t> ipc_connections{};
   std::optional<std::uint64_t> ipc_closed{};
+  std::map<std::string, std::uint64_t> queued{};  // messages that stuck clients do not read
   Settings settings{};
   std::chrono::milliseconds lag{};  // how old the counters may be when they are read
   bool operator==(const Totem&) const = default;

@@ -164,7 +164,13 @@ void Symptoms::see_totem(const Totem& totem, const Present& before, SteadyTime n
     found_.push_back(
         {.kind = was_faulty ? ChangeKind::network_fault_over : ChangeKind::network_fault});
   }
-  see_retransmits(totem, now);
+  see_clients(totem, before);
+  if (const auto burst = retransmits_.see(totem, now, retransmit_pause)) {
+    found_.push_back({.kind = ChangeKind::retransmits,
+                      .lasted = burst->lasted,
+                      .times = burst->again,
+                      .sent = burst->fresh});
+  }
 }
 
 // Each lost token leads to a new ring. So the losses up to the first reading in a ring explain that
@@ -207,31 +213,17 @@ void Symptoms::see_pauses(const Totem& totem, const Totem& before) {
   }
 }
 
-void Symptoms::see_retransmits(const Totem& totem, SteadyTime now) {
-  const auto sent = totem.transmitted.find(TotemMessage::multicast);
-  if (!totem.retransmits || sent == totem.transmitted.end()) {
-    window_.reset();
-    return;
+void Symptoms::see_clients(const Totem& totem, const Present& before) {
+  const auto earlier = before.totem ? before.totem->queued : decltype(totem.queued){};
+  for (const auto& [process, messages] : totem.queued) {
+    if (!earlier.contains(process)) {
+      found_.push_back({.kind = ChangeKind::client_stuck, .process = process});
+    }
   }
-  Window next{.begun = now, .retransmits = *totem.retransmits, .sent = sent->second};
-  if (!window_ || next.retransmits < window_->retransmits || next.sent < window_->sent) {
-    window_ = next;
-    return;
-  }
-  const Duration lasted = now - window_->begun;
-  if (window_->follows_burst && lasted < retransmit_pause) {
-    return;
-  }
-  constexpr std::uint64_t hundred = 100;
-  const std::uint64_t again = next.retransmits - window_->retransmits;
-  const std::uint64_t fresh = next.sent - window_->sent;
-  next.follows_burst = again >= std::max(least_retransmits, fresh / hundred);
-  if (next.follows_burst) {
-    found_.push_back(
-        {.kind = ChangeKind::retransmits, .lasted = lasted, .times = again, .sent = fresh});
-  }
-  if (next.follows_burst || lasted >= retransmit_window) {
-    window_ = next;
+  for (const auto& [process, messages] : earlier) {
+    if (!totem.queued.contains(process)) {
+      found_.push_back({.kind = ChangeKind::client_stuck_over, .process = process});
+    }
   }
 }
 

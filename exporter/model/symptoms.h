@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds the events that explain an incident, but that corosync only counts: lost tokens, pauses,
-// short flaps of links, retransmits, slow syncs, reloads, a suspected network fault, and what
-// preceded a node's departure.
+// short flaps of links, retransmits, slow syncs, reloads, a suspected network fault, stuck
+// clients, and what preceded a node's departure.
 //
 // Most come from the difference between two readings, so they happened up to one poll interval
 // before their time. The first reading of a connection reports nothing, nor does a counter that
@@ -20,14 +20,12 @@
 #include "model/changes.h"
 #include "model/cluster_state.h"
 #include "model/events.h"
+#include "model/retransmits.h"
 
 namespace corosync_exporter::model {
 
 class Symptoms {
  public:
-  // A burst: this many retransmits within the window, and one for each hundred new messages.
-  static constexpr std::uint64_t least_retransmits = 10;
-  static constexpr std::chrono::seconds retransmit_window{15};
   // After a burst, the next report covers at least this long, so that lasting loss is no flood.
   static constexpr std::chrono::seconds retransmit_pause{60};
 
@@ -47,12 +45,6 @@ class Symptoms {
     std::int64_t downs = 0;
     std::int64_t ups = 0;
   };
-  struct Window {
-    SteadyTime begun{};
-    std::uint64_t retransmits = 0;  // totem's counters at that time
-    std::uint64_t sent = 0;
-    bool follows_burst = false;
-  };
 
   void see_ring(const NodeListNotified& event, const Present& before, SteadyTime now);
   void see_verdict(const QuorumNotified& event, const Present& before, SteadyTime now);
@@ -62,7 +54,7 @@ class Symptoms {
   void see_totem(const Totem& totem, const Present& before, SteadyTime now);
   void see_pauses(const Totem& totem, const Totem& before);
   void see_token(const Totem& totem, const Totem& before, SteadyTime now);
-  void see_retransmits(const Totem& totem, SteadyTime now);
+  void see_clients(const Totem& totem, const Present& before);
 
   std::vector<Change> found_;
   std::optional<SteadyTime> last_ring_;  // when corosync announced it
@@ -70,7 +62,7 @@ class Symptoms {
   Signs signs_;                          // since the first reading of totem in the ring before
   std::optional<Departure> departure_;
   std::map<LinkId, Unseen> unseen_;
-  std::optional<Window> window_;
+  Retransmits retransmits_;
 };
 
 }  // namespace corosync_exporter::model

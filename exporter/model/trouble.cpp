@@ -44,11 +44,12 @@ bool is_end_of(const Change& end, const Change& trouble) {
       {membership_settled, membership_unsettled},
       {membership_settled, sync_stuck},
       {network_fault_over, network_fault},
+      {client_stuck_over, client_stuck},
       {ring_recovered, ring_faulty},
       {reloaded, reload_failed},
   });
   return std::ranges::find(ends, std::pair{end.kind, trouble.kind}) != ends.end() &&
-         end.source == trouble.source && end.ring == trouble.ring;
+         end.source == trouble.source && end.ring == trouble.ring && end.process == trouble.process;
 }
 
 // Removes those of `gone` from `subjects`, and their names.

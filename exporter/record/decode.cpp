@@ -158,6 +158,9 @@ bool is_whole(const Change& change) {
     case ring_faulty:
     case ring_recovered:
       return change.ring.has_value();
+    case client_stuck:
+    case client_stuck_over:
+      return !change.process.empty();
     case expected_votes:
       return change.votes.has_value();
     case quorum_regained:
@@ -201,7 +204,8 @@ Happened read_change(const Fields& line, ChangeKind kind, SystemTime at) {
                        .mtu_bytes = read_step(line, "from_bytes", "to_bytes"),
                        .times = line.number("times"),
                        .sent = line.number("sent"),
-                       .ring = line.number<std::uint32_t>("ring")},
+                       .ring = line.number<std::uint32_t>("ring"),
+                       .process = line.text("process")},
             .more = line.number<std::uint32_t>("more").value_or(0)};
   Change& change = told.change;
   for (const Fields& node : line.list("nodes")) {

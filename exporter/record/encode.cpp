@@ -70,6 +70,7 @@ void put_facts(Line& line, const Happened& happened) {
   put(line, "times", change.times);
   put(line, "sent", change.sent);
   put(line, "ring", change.ring);
+  put(line, "process", change.process);
   if (change.votes) {
     line["from_votes"] = change.votes->first;
     line["to_votes"] = change.votes->second;

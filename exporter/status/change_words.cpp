@@ -186,6 +186,10 @@ std::string phrase(const Told& told, std::optional<Duration> loss_so_far, bool o
       return "corosync cannot form a ring, and suspects a firewall or the network interface";
     case ChangeKind::network_fault_over:
       return "corosync no longer suspects the network";
+    case ChangeKind::client_stuck:
+      return change.process + " does not read its messages, so corosync holds them in its memory";
+    case ChangeKind::client_stuck_over:
+      return "corosync holds no more messages for " + change.process;
     case ChangeKind::ring_faulty:
       return "redundant ring " + std::to_string(*change.ring) + " became faulty";
     case ChangeKind::ring_recovered:

@@ -120,7 +120,7 @@ struct WarningRow {
   std::string_view name;
   std::string_view alert;
 };
-constexpr std::array<WarningRow, 18> warning_table{{
+constexpr std::array<WarningRow, 20> warning_table{{
     {WarningKind::membership_unsettled, "membership_unsettled", "CorosyncSyncStuck"},
     {WarningKind::waiting_for_all, "waiting_for_all", "CorosyncWaitingForAll"},
     {WarningKind::sync_in_progress, "sync_in_progress", "CorosyncSyncStuck"},
@@ -137,6 +137,8 @@ constexpr std::array<WarningRow, 18> warning_table{{
     {WarningKind::reload_failed, "reload_failed", "CorosyncReloadFailed"},
     {WarningKind::network_fault, "network_fault", "CorosyncNetworkFault"},
     {WarningKind::scheduling_pause, "scheduling_pause", "CorosyncSchedulingPauses"},
+    {WarningKind::retransmits, "retransmits", "CorosyncRetransmits"},
+    {WarningKind::client_stuck, "client_stuck", "CorosyncClientStuck"},
     {WarningKind::storage_fails, "storage_fails", "CorosyncStorageFails"},
     {WarningKind::source_failing, "source_failing", "CorosyncReadingFails"},
 }};
@@ -240,7 +242,7 @@ class Warnings {
     }
   }
 
-  void add_totem(const Totem& totem) {
+  void add_totem(const Totem& totem, const Retransmits& retransmits) {
     if (totem.network_fault == true) {
       add({.kind = WarningKind::network_fault,
            .message = "Corosync cannot form a membership: check the network and the firewall"});
@@ -249,6 +251,15 @@ class Warnings {
       add({.kind = WarningKind::reload_failed,
            .message = "Corosync could not apply the new corosync.conf, and may not start with it; "
                       "its log says why"});
+    }
+    if (retransmits.are_many()) {
+      add({.kind = WarningKind::retransmits,
+           .message = "Messages of this node get lost, and it sends them again and again"});
+    }
+    for (const auto& [process, messages] : totem.queued) {
+      add({.kind = WarningKind::client_stuck,
+           .message = "Corosync holds " + counted(messages, "message") + " that " + process +
+                      " does not read, and may run out of memory"});
     }
     if (totem.pauses.empty()) {
       return;
@@ -326,7 +337,7 @@ std::vector<Warning> warnings_of(const Status& status, const View& view) {
   warnings.add_nodes();
   warnings.add_redundant_rings();
   if (const Totem* const totem = view.totem()) {
-    warnings.add_totem(*totem);
+    warnings.add_totem(*totem, view.state().present->retransmits);
   }
   return warnings.take();
 }

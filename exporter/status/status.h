@@ -104,6 +104,8 @@ enum class WarningKind {
   expected_votes_differ,
   reload_failed,
   scheduling_pause,
+  retransmits,
+  client_stuck,
   storage_fails,
   source_failing
 };

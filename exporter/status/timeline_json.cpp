@@ -47,6 +47,9 @@ Json event(const Told& told, Moment now) {
   add(object, "times", change.times);
   add(object, "sent", change.sent);
   add(object, "ring", change.ring);
+  if (!change.process.empty()) {
+    object["process"] = change.process;
+  }
   if (const auto& signs = change.signs) {
     add(object, "links_down", signs->links_down);
     object["token_lost"] = signs->token_lost;

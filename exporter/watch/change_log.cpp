@@ -188,6 +188,11 @@ void log_change(const Logger& log, const Change& change, const ClusterState& now
       return log.warn("corosync suspects a firewall or the network interface");
     case ChangeKind::network_fault_over:
       return log.info("corosync no longer suspects the network");
+    case ChangeKind::client_stuck:
+      return log.warn("a client does not read its messages", {{"process", change.process}});
+    case ChangeKind::client_stuck_over:
+      return log.info("corosync holds no more messages for a client",
+                      {{"process", change.process}});
     case ChangeKind::ring_faulty:
       return log.warn("a redundant ring is faulty", {{"ring", *change.ring}});
     case ChangeKind::ring_recovered:

@@ -462,6 +462,14 @@ RedundantRings ConfigurationReader::redundant_rings() {
   return generation_ == Generation::v2 ? corosync2::read_redundant_rings(cmap_) : RedundantRings{};
 }
 
+bool ConfigurationReader::may_list_clients() {
+  if (!may_list_clients_) {
+    may_list_clients_ =
+        generation_ >= Generation::v3_1 && cmap_.number("runtime.config.totem.knet_mtu");
+  }
+  return *may_list_clients_;
+}
+
 Settings ConfigurationReader::settings() {
   // If corosync 3.1 cannot parse corosync.conf a second time, no tracked key changes.
   if (generation_ >= Generation::v3_1 && settings_ && settings_->last_reload_succeeded == false) {

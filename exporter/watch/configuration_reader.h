@@ -34,6 +34,9 @@ class ConfigurationReader {
   // `crypto` is empty if the keys do not show it. Call cluster() first.
   [[nodiscard]] model::Settings settings();
 
+  // Whether corosync is 3.1.7 or newer; see client_queues.h.
+  [[nodiscard]] bool may_list_clients();
+
   [[nodiscard]] Generation generation() const noexcept { return generation_; }
   [[nodiscard]] int descriptor() const noexcept { return cmap_.descriptor(); }
 
@@ -57,6 +60,7 @@ class ConfigurationReader {
   std::optional<model::Settings> settings_;
   std::optional<bool> has_version_;  // totem.config_version
   std::optional<model::Shared<model::RunningConfiguration>> running_;
+  std::optional<bool> may_list_clients_;
   // Before corosync 3.1:
   std::optional<std::uint64_t> reloads_;
   bool has_changed_ = false;  // a key, since `reloads_` was read

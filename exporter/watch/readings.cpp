@@ -97,6 +97,7 @@ void Readings::disconnect() {
   attempts_.clear();
   strangers_.clear();
   settings_.reset();
+  clients_ = ClientQueues{};
   unconfigured_crypto_.reset();
   // The next corosync may be of another version.
   refuses_node_status_ = false;
@@ -277,6 +278,9 @@ void Readings::read_statistics(SteadyTime now, SteadyTime until, const Report& r
     }
     totem.settings = *settings_;
     totem.settings.crypto = crypto_in_force(totem.settings.crypto, now);
+    if (statistics_ && connected(configuration_).may_list_clients()) {
+      totem.queued = statistics_->queued(clients_, now);
+    }
     report(TotemRead{.totem = std::move(totem)});
   }
   if (has_links_ && has_statistics_map(generation_)) {

@@ -128,6 +128,7 @@ class Readings {
   bool has_links_ = false;  // only knet has statistics of links
   std::vector<std::string> link_transports_;
   HostLookup device_host_;
+  ClientQueues clients_;
   bool is_device_here_ = false;
   std::optional<model::Settings> settings_;
   std::optional<model::Crypto> unconfigured_crypto_;  // in force if the configuration does not say

@@ -2,8 +2,8 @@
 // Reads the statistics of links and of totem from cmap's statistics map. Corosync 2 has those of
 // totem in icmap, and none of links.
 //
-// Reads only keys whose names are known, and never lists all keys. Some names contain pointers and
-// change with every connection, and reading certain keys may crash corosync (cmap_reader.h).
+// Never lists all keys: that, and reading certain keys, may crash corosync (cmap_reader.h,
+// client_queues.h).
 //
 // Threads: the collector's; it waits for corosync.
 // Errors: CorosyncError, CancelledError.
@@ -19,6 +19,7 @@
 
 #include "model/cluster_state.h"
 #include "watch/call.h"
+#include "watch/client_queues.h"
 #include "watch/cmap_reader.h"
 #include "watch/generation.h"
 #include "watch/link_traffic.h"
@@ -51,6 +52,9 @@ class StatisticsReader {
 
   // Without the settings, which ConfigurationReader reads.
   [[nodiscard]] model::Totem totem();
+  [[nodiscard]] auto queued(ClientQueues& clients, SteadyTime now) {
+    return clients.read(cmap_, now);
+  }
   // Only the four values that model::activity_of needs.
   [[nodiscard]] model::Totem ring_counters();
 

@@ -120,3 +120,20 @@ tests:
             exp_annotations:
               summary: Corosync cannot form a membership and suspects a firewall or the network interface.
               description: "Corosync on a:1 of cluster east reports a broken network. Check that its firewall passes the UDP ports 5405 and up."
+
+  - name: one client is stuck, and another one catches up after a minute
+    interval: 15s
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x20}
+      - {series: 'corosync_ipc_queued_messages{job="corosync", instance="a:1", cluster="east", process="pmxcfs"}', values: _x4 1000+1000x16}
+      - {series: 'corosync_ipc_queued_messages{job="corosync", instance="a:1", cluster="east", process="dlm_controld"}', values: _x4 50x4 stale}
+    alert_rule_test:
+      - {alertname: CorosyncClientStuck, eval_time: 2m45s}
+      - alertname: CorosyncClientStuck
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, process: pmxcfs}
+            exp_annotations:
+              summary: A client does not read its messages, so corosync may run out of memory.
+              description: "Corosync on a:1 of cluster east holds 9000 messages for pmxcfs. Find out why that process hangs, and watch corosync's memory."
+              runbook_url: http://a:1/runbook#corosyncclientstuck

@@ -14,6 +14,7 @@ from collections.abc import Callable
 import exporter
 import lab
 import qdevice
+import traffic
 from waiting import wait_until
 from wire import Wire
 
@@ -273,6 +274,13 @@ def _deafen_1_and_3(cluster):
     cluster.lab.deafen(1, 3)
 
 
+def _stop_a_client_of_1(cluster):
+    clients = traffic.Traffic(cluster.lab, [1, 2], 50, 2000)
+    cluster.cleanup.callback(clients.stop)
+    clients.wait_until_joined()
+    clients.freeze_first()
+
+
 def _keep_records(cluster):
     cluster.keep_records()
 
@@ -433,6 +441,8 @@ ALL = [
     Fault('corosync is killed on both nodes of a cluster that once had four', _kill_1_and_2,
           critical('CorosyncClusterQuorumLost', 15) | warning('CorosyncDown', 120),
           nodes=4, history=_shrink_to_two, goals=critical('CorosyncClusterQuorumLost', 75)),
+    Fault('a client of corosync stops reading while another one sends', _stop_a_client_of_1,
+          warning('CorosyncClientStuck', 120)),
     Fault('the exporter is killed on a node', _kill_exporter_3,
           warning('CorosyncExporterDown', 300)),
     Fault('corosync refuses the exporter of a node', _restart_exporter_3_as_nobody,

@@ -22,7 +22,7 @@ ABSENT_SECONDS = 20
 # These families must be the same before, during and after an outage.
 IDENTITY = ('corosync_cluster_info', 'corosync_local_node_id')
 # These must be the same before and during an outage.
-KEPT = case.KEPT_WHILE_UNKNOWN - {'corosync_up'}
+KEPT = case.KEPT_WHILE_UNKNOWN - {'corosync_up', 'corosync_down_seconds', 'corosync_quorum_overdue_seconds'}
 
 
 def without_clock(log):

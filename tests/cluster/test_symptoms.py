@@ -8,6 +8,7 @@ import tempfile
 import time
 
 import case
+import lab
 import traffic
 from waiting import wait_until
 
@@ -94,6 +95,26 @@ class TokenTest(SymptomsCase):
         counted = int(self.lab.statistics(sender.node, 'stats.srp.mcast_retx')['stats.srp.mcast_retx'])
         self.assertTrue(10 <= burst['times'] <= counted, (burst, counted))
         self.assertIn('the sender counts retransmits', sender.get('/').body)
+
+
+class LostLargePacketsTest(SymptomsCase):
+    CONF = {'totem': lab.UDPU}
+
+    def test_the_sender_warns_while_it_lasts(self):
+        exporter = self.start_connected_exporter(1, OFTEN)
+
+        def warns():
+            return 'retransmits' in (warning['kind'] for warning in exporter.status()['warnings'])
+        senders = traffic.Traffic(self.lab, [1], 5, 1200)
+        self.addCleanup(senders.stop)
+        senders.wait_until_joined()
+        self.assertFalse(warns())
+        rule = ('INPUT', '-i', 'link0', '-m', 'length', '--length', '1000:', '-j', 'DROP')
+        self.lab.run(2, 'iptables', '-A', *rule)
+        wait_until(warns, case.READ_SECONDS, 'the sender warns')
+        self.assertIn('runbook#corosyncretransmits', exporter.get('/').body)
+        self.lab.run(2, 'iptables', '-D', *rule)
+        wait_until(lambda: not warns(), case.READ_SECONDS, 'the warning ends')
 
 
 class StuckSyncTest(SymptomsCase):

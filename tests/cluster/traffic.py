@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Traffic in a cluster: some of its nodes continuously send messages to a group (libcpg)."""
 
+import signal
 import subprocess
 
 import exporter
@@ -30,6 +31,9 @@ class Traffic:
         for sender in self._senders:
             if sender.stdout.readline() != 'joined\n':
                 raise RuntimeError('cpg_traffic did not join its group')
+
+    def freeze_first(self):
+        self._senders[0].send_signal(signal.SIGSTOP)
 
     def stop(self):
         for sender in self._senders:

@@ -111,6 +111,7 @@ add_unit_tests(watch_tests MEASURES_TIME
     cfg_reader_test.cpp
     change_log_test.cpp
     chronicle_test.cpp
+    client_queues_test.cpp
     cmap_keys_test.cpp
     configuration_checksum_test.cpp
     cmap_reader_test.cpp

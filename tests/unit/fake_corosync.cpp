@@ -1272,23 +1272,26 @@ cs_error_t cmap_dispatch(cmap_handle_t handle, cs_dispatch_flags_t dispatch_type
 
 cs_error_t cmap_iter_init(cmap_handle_t handle, const char* prefix,
                           cmap_iter_handle_t* cmap_iter_handle) {
-  return corosync().call(Service::cmap, "cmap_iter_init", handle, Waits::yes,
-                         [&](Connection& connection) {
-                           if (connection.map == CMAP_MAP_STATS) {
-                             corosync().complain("cmap_iter_init: statistics");
-                           }
-                           if (std::string_view{"quorum."}.starts_with(prefix)) {
-                             corosync().complain("cmap_iter_init: a reload may miss two_node");
-                           }
-                           *cmap_iter_handle = corosync().new_number();
-                           auto& keys = connection.iterations[*cmap_iter_handle];
-                           for (const auto& [key, value] : corosync().cluster_.cmap) {
-                             if (key.starts_with(prefix)) {
-                               keys.push_back(key);
-                             }
-                           }
-                           return CS_OK;
-                         });
+  return corosync().call(
+      Service::cmap, "cmap_iter_init", handle, Waits::yes, [&](Connection& connection) {
+        const bool is_statistics = connection.map == CMAP_MAP_STATS;
+        const std::string_view of_cpg = "stats.ipcs.service2.";
+        if (is_statistics && (!std::string_view{prefix}.starts_with(of_cpg) || prefix == of_cpg)) {
+          corosync().complain("cmap_iter_init: statistics");
+        }
+        if (std::string_view{"quorum."}.starts_with(prefix)) {
+          corosync().complain("cmap_iter_init: a reload may miss two_node");
+        }
+        *cmap_iter_handle = corosync().new_number();
+        auto& keys = connection.iterations[*cmap_iter_handle];
+        const auto& cluster = corosync().cluster_;
+        for (const auto& [key, value] : is_statistics ? cluster.statistics : cluster.cmap) {
+          if (key.starts_with(prefix)) {
+            keys.push_back(key);
+          }
+        }
+        return CS_OK;
+      });
 }
 
 cs_error_t cmap_iter_next(cmap_handle_t handle, cmap_iter_handle_t iter_handle, char key_name[],

@@ -109,6 +109,7 @@ Story everything_happened() {
   story.wait(1s).read(LocalNodeRead{id(1)});
   Totem troubled = totem();
   troubled.network_fault = true;
+  troubled.queued = {{"pmxcfs", 2624}};
   troubled.settings.last_reload_succeeded = false;
   troubled.settings.crypto = Crypto{.model = "none", .cipher = "none", .hash = "none"};
   troubled.pauses = {{.at = story.now().system, .lasted = 1345678us}};

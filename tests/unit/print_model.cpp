@@ -220,8 +220,8 @@ void PrintTo(const Totem& totem, std::ostream* out) {
        << text(totem.token_hold) << " backlog_messages " << text(totem.backlog_messages)
        << " network_fault " << text(totem.network_fault) << " pauses " << text(totem.pauses)
        << " records_pauses " << totem.records_pauses << " ipc_connections "
-       << text(totem.ipc_connections) << " ipc_closed " << text(totem.ipc_closed) << " settings "
-       << text(totem.settings) << "}";
+       << text(totem.ipc_connections) << " ipc_closed " << text(totem.ipc_closed) << " queued "
+       << text(totem.queued) << " settings " << text(totem.settings) << "}";
 }
 
 void PrintTo(const Crypto& crypto, std::ostream* out) {

@@ -64,6 +64,7 @@ TEST(RandomEventsTest, TheCoreAgreesWithTheReference) {
       expected.quorum_due_at = state.quorum_due_at;
       if (expected.present && state.present) {
         expected.present->settlement = state.present->settlement;
+        expected.present->retransmits = state.present->retransmits;
         expected.present->quorate_since = state.present->quorate_since;
         expected.present->has_lost_quorum = state.present->has_lost_quorum;
       }

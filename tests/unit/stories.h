@@ -429,7 +429,7 @@ inline Story hostile_names() {
       {id(4294967295), {.name = std::string(255, 'x'), .configured = true}},
   });
   reading.info = {.cluster_name = "\\n\"\n", .transport = "# HELP", .provider = "\\\\"};
-  return story.read(reading).wait(1s);
+  return story.read(reading).then(TotemRead{{.queued = {{"<b>\"\n", 2624}}}}).wait(1s);
 }
 
 }  // namespace corosync_exporter::model

@@ -98,9 +98,13 @@ std::string_view name_of(Lifetime lifetime) {
   return "";
 }
 
+// More than fits into a cell stands below the table.
+bool has_note(const Description& family) { return family.more.size() > 110; }
+
 std::string row_of(const Description& family) {
   const std::string meaning =
-      std::string{family.help} + (family.more.empty() ? "" : " ") + std::string{family.more};
+      std::string{family.help} +
+      (family.more.empty() || has_note(family) ? "" : " " + std::string{family.more});
   return "|" + cell("`" + std::string{family.name} + "`") +
          cell(is_counter(family) ? "counter" : "gauge") + labels_cell(family.labels) +
          cell(family.unit) + cell(name_of(family.lifetime)) + cell(meaning) + cell(family.source) +
@@ -111,10 +115,14 @@ std::string table_of(const Section& section) {
   std::string text =
       "| family | type | labels | unit | lifetime | meaning | source |\n"
       "| --- | --- | --- | --- | --- | --- | --- |\n";
+  std::string notes;
   for (const Description& family : section.rows) {
     text += row_of(family);
+    if (has_note(family)) {
+      notes += "- `" + std::string{family.name} + "`: " + std::string{family.more} + "\n";
+    }
   }
-  return text;
+  return text + notes;
 }
 
 // `document` with a new table in each section; it replaces the first one below the heading.
@@ -134,7 +142,7 @@ std::string with_tables(const std::string& document) {
       section = nullptr;
       replacing = true;
     }
-    replacing = replacing && line.starts_with('|');
+    replacing = replacing && (line.starts_with('|') || line.starts_with("- `"));
     text += replacing ? "" : line + "\n";
   }
   return text;

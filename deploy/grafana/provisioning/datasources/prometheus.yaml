@@ -7,5 +7,5 @@ datasources:
     url: http://localhost:9090
     isDefault: true
     jsonData:
-      httpMethod: POST # the dashboards' queries are long
+      httpMethod: POST
       timeInterval: 15s # Prometheus's scrape_interval; rates cover four intervals

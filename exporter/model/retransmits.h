@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// Whether this node has to send many messages again, from the readings of totem's counters.
+// Pure: the time is an argument.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+
+#include "base/time.h"
+#include "model/facts.h"
+
+namespace corosync_exporter::model {
+
+class Retransmits {
+ public:
+  // A burst: this many retransmits within the window, and one for each hundred new messages.
+  static constexpr std::uint64_t least = 10;
+  static constexpr std::chrono::seconds window{15};
+
+  struct Burst {
+    Duration lasted{};
+    std::uint64_t again = 0;
+    std::uint64_t fresh = 0;
+  };
+  // After a burst, the next window lasts at least `pause`.
+  std::optional<Burst> see(const Totem& totem, SteadyTime now, Duration pause = {});
+
+  // From a burst until a whole window has passed without one.
+  [[nodiscard]] bool are_many() const { return window_ && window_->follows_burst; }
+
+  bool operator==(const Retransmits&) const = default;
+
+ private:
+  struct Window {
+    SteadyTime begun{};
+    std::uint64_t retransmits = 0;  // totem's counters at that time
+    std::uint64_t sent = 0;
+    bool follows_burst = false;
+    bool operator==(const Window&) const = default;
+  };
+  std::optional<Window> window_;
+};
+
+}  // namespace corosync_exporter::model
