@@ -536,19 +536,11 @@ groups:
             A node of cluster {{ $labels.cluster }} has left about {{ $value | printf "%.0f" }} times in half an hour.
             The status pages show which one. Check its load and its network.
 
-  # Links of knet. A link to a node that is not a member is always down, so it does not count.
   - name: corosync-links
     rules:
       # The labels name the link that still works. It comes before CorosyncLinkDown, because it inhibits it.
       - alert: CorosyncLastLink
-        expr: |
-          (
-            corosync_link_connected == 1
-            and on (job, instance, node_id) sum by (job, instance, node_id) (corosync_link_connected) == 1
-            and on (job, instance, node_id) sum by (job, instance, node_id) (corosync_link_enabled) > 1
-            and on (job, instance, node_id) corosync_node_member == 1
-          )
-          * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+        expr: corosync_member_last_link * on (job, instance) group_left (cluster) instance:corosync_cluster:info
         for: 1m
         labels:
           severity: warning
@@ -560,9 +552,7 @@ groups:
           runbook_url: http://{{ $labels.instance }}/runbook#corosynclastlink
 
       - alert: CorosyncLinkDown
-        expr: |
-          (corosync_link_connected == 0 and corosync_link_enabled == 1 and on (job, instance, node_id) corosync_node_member == 1)
-          * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+        expr: corosync_member_link_down * on (job, instance) group_left (cluster) instance:corosync_cluster:info
         for: 1m
         labels:
           severity: warning

@@ -63,6 +63,28 @@ void add_missing(const FamilySink& sink, const model::View& view, SteadyTime now
 
 }  // namespace
 
+void link_trouble_families(const model::View& view, const FamilySink& sink) {
+  Family down{"corosync_member_link_down"};
+  Family last{"corosync_member_last_link"};
+  for (const auto& [id, reachability] : view.reachability()) {
+    const auto node = view.state().nodes.find(id);
+    if (view.member(id) != true || node == view.state().nodes.end() || !node->second.name) {
+      continue;
+    }
+    for (const auto& [number, link] : reachability.links) {
+      const bool is_down = link.enabled && !link.connected;
+      if (is_down || number == view.last_link_to(id)) {
+        (is_down ? down : last)
+            .add(1, {{"node_id", to_string(id)},
+                     {"node", *node->second.name},
+                     {"link", std::to_string(number)}});
+      }
+    }
+  }
+  down.give_to(sink);
+  last.give_to(sink);
+}
+
 void alert_fact_families(const model::View& view, SteadyTime now, const Self& self,
                          const FamilySink& sink) {
   add_identity(sink, view.state(), self);

@@ -7,6 +7,9 @@
 
 namespace corosync_exporter::exposition {
 
+// These do not change with time.
+void link_trouble_families(const model::View& view, const FamilySink& sink);
+
 void alert_fact_families(const model::View& view, SteadyTime now, const Self& self,
                          const FamilySink& sink);
 

@@ -449,6 +449,7 @@ void present_families(const View& view, const FamilySink& sink) {
   add_qdevice(sink, view);
   add_known(sink, "corosync_votequorum_waiting_for_all", view.waiting_for_all());
   add_reachability(sink, view);
+  link_trouble_families(view, sink);
   add_link_statistics(sink, view);
   add_redundant_rings(sink, view);
   if (const Totem* const totem = view.totem()) {

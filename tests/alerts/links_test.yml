@@ -9,21 +9,13 @@ group_eval_order:
    corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
 
 tests:
-  # One of two links to node2 is down. node3 is not a member, so its links do not count.
+  # One of two links to node2 is down.
   - name: a link to a member is down
     interval: 15s
     input_series:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
-      - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 1x80}
-      - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 0x80}
-      - {series: 'corosync_link_enabled{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2", link="0"}', values: 1x80}
-      - {series: 'corosync_link_enabled{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2", link="1"}', values: 1x80}
-      - {series: 'corosync_link_enabled{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3", link="0"}', values: 1x80}
-      - {series: 'corosync_link_enabled{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3", link="1"}', values: 1x80}
-      - {series: 'corosync_link_connected{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2", link="0"}', values: 1x20 0x60}
-      - {series: 'corosync_link_connected{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2", link="1"}', values: 1x80}
-      - {series: 'corosync_link_connected{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3", link="0"}', values: 0x80}
-      - {series: 'corosync_link_connected{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3", link="1"}', values: 1x80}
+      - {series: 'corosync_member_link_down{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2", link="0"}', values: _x21 1x60}
+      - {series: 'corosync_member_last_link{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2", link="1"}', values: _x21 1x60}
     alert_rule_test:
       - {alertname: CorosyncLinkDown, eval_time: 6m}
       - {alertname: CorosyncLastLink, eval_time: 6m}
@@ -48,16 +40,7 @@ tests:
     interval: 15s
     input_series:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
-      - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 1x80}
-      - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: 1x80}
-      - {series: 'corosync_link_enabled{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2", link="0"}', values: 1x80}
-      - {series: 'corosync_link_connected{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2", link="0"}', values: 1x80}
-      - {series: 'corosync_link_enabled{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3", link="0"}', values: 1x80}
-      - {series: 'corosync_link_connected{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3", link="0"}', values: 1x80}
-      - {series: 'corosync_link_enabled{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3", link="1"}', values: 1x80}
-      - {series: 'corosync_link_connected{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3", link="1"}', values: 1x80}
-      - {series: 'corosync_link_enabled{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3", link="2"}', values: 1x80}
-      - {series: 'corosync_link_connected{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3", link="2"}', values: 0x80}
+      - {series: 'corosync_member_link_down{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3", link="2"}', values: 1x80}
     alert_rule_test:
       - {alertname: CorosyncLastLink, eval_time: 15m}
 

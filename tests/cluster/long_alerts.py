@@ -68,4 +68,5 @@ class AllAlertsTest(AlertCase):
 
 
 if __name__ == '__main__':
-    case.main('iptables', 'prometheus', 'prometheus-alertmanager', 'promtool', *qdevice.TOOLS, *resets.TOOLS)
+    case.main('iptables', 'prometheus', 'prometheus-alertmanager', 'promtool', *qdevice.TOOLS, *resets.TOOLS,
+              built=['cpg_traffic'])

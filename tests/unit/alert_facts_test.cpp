@@ -128,6 +128,28 @@ TEST(NodeMissingTest, CountsOnlyTheTimeWithQuorum) {
   EXPECT_EQ(shown(pass(become(story, 20, ids({1, 2})), 3s), missing), 3);
 }
 
+TEST(LinkTroubleTest, OnlyLinksToMembersCount) {
+  const auto with = [](std::initializer_list<bool> connected) {
+    Reachability node{.reachable = true};
+    for (const bool is : connected) {
+      node.links[static_cast<LinkNumber>(node.links.size())] = {.enabled = true, .connected = is};
+    }
+    return started_with(ids({1, 2})).read(ReachabilityRead{{{id(2), node}, {id(3), node}}});
+  };
+  const std::string down = R"(corosync_member_link_down{node_id="2",node="node2",link="1"})";
+  const std::string last = R"(corosync_member_last_link{node_id="2",node="node2",link="0"})";
+  const Story one_left = with({true, false});
+  EXPECT_EQ(shown(one_left, down), 1);
+  EXPECT_EQ(shown(one_left, last), 1);
+  EXPECT_EQ(shown(one_left, R"(corosync_member_link_down{node_id="3",node="node3",link="1"})"),
+            absent);
+  EXPECT_EQ(shown(one_left, R"(corosync_member_last_link{node_id="3",node="node3",link="0"})"),
+            absent);
+  EXPECT_EQ(shown(with({true, false, true}), down), 1);
+  EXPECT_EQ(shown(with({true, false, true}), last), absent);
+  EXPECT_EQ(shown(with({true}), last), absent);
+}
+
 TEST(LocalNodeTest, ComesFromTheRecordUntilCorosyncAnswers) {
   Replay replay;
   replay.take(
