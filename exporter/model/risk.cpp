@@ -36,7 +36,7 @@ std::optional<Risk> risk_of(const View& view) {
     return std::nullopt;
   }
   // last_man_standing lowers the expected votes after a node has left.
-  const auto is_member = [&](const auto& node) { return view.member(node.first) == true; };
+  const auto is_member = [&](const auto& node) { return view.member(node.first).value_or(false); };
   if (votes->present >= votes->expected && std::ranges::all_of(view.state().nodes, is_member)) {
     return Risk{};
   }

@@ -63,7 +63,8 @@ class ClientsTest(case.ClusterCase):
 
         def agrees():
             keys = self.lab.statistics(1, f'stats.ipcs.service2.{stuck.pid}.')
-            return [exporter.page().find(QUEUED, process=HOSTILE)] == [int(keys[key]) for key in keys if key.endswith('.queued')]
+            queued, = (int(keys[key]) for key in keys if key.endswith('.queued'))
+            return exporter.page().find(QUEUED, process=HOSTILE) == queued
         wait_until(agrees, case.READ_SECONDS, "the queue is corosync's")
         warning, = (warning for warning in exporter.status()['warnings'] if warning['kind'] == 'client_stuck')
         self.assertIn(HOSTILE, warning['message'])
