@@ -187,7 +187,7 @@ std::string phrase(const Told& told, std::optional<Duration> loss_so_far, bool o
     case ChangeKind::network_fault_over:
       return "corosync no longer suspects the network";
     case ChangeKind::client_stuck:
-      return change.process + " does not read its messages, so corosync holds them in its memory";
+      return "corosync holds messages in its memory that " + change.process + " does not read";
     case ChangeKind::client_stuck_over:
       return "corosync holds no more messages for " + change.process;
     case ChangeKind::ring_faulty:

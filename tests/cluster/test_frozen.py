@@ -16,7 +16,9 @@ STALE_SECONDS = 15
 
 RECOVER_SECONDS = 5
 
-KEPT = case.KEPT_WHILE_UNKNOWN - {'corosync_up'}
+# These need to know whether corosync runs, which nobody can tell while it hangs.
+UNKNOWN = {'corosync_down_seconds', 'corosync_quorum_overdue_seconds'}
+KEPT = case.KEPT_WHILE_UNKNOWN - UNKNOWN - {'corosync_up'}
 
 
 class FrozenCorosyncTest(case.ClusterCase):
@@ -99,6 +101,7 @@ class FrozenCorosyncTest(case.ClusterCase):
     def _check_frozen_page(self, page, before, passed):
         if page.value('corosync_up') == 0:
             self.assert_unknown(page)
+            self.assertEqual(page.families() & UNKNOWN, set())
         else:
             self.assertLess(passed, STALE_SECONDS + 1, 'corosync_up is still 1 after --corosync.stale-after')
         self.assertEqual(set(page.series('corosync_exporter_source_up').values()), {1})

@@ -108,6 +108,8 @@ Story everything_happened() {
       .source = Source::cfg, .failure = failure("corosync_cfg_local_get", "CS_ERR_TRY_AGAIN")});
   story.wait(1s).read(LocalNodeRead{id(1)});
   Totem troubled = totem();
+  story.read(TotemRead{troubled}).wait(1s);
+  troubled.retransmits.value() += 500;
   troubled.network_fault = true;
   troubled.queued = {{"pmxcfs", 2624}};
   troubled.settings.last_reload_succeeded = false;
