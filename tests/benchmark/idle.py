@@ -12,6 +12,7 @@ from bench import mebibytes
 ADDRESS = '127.0.0.1:10056'
 _PORT = int(ADDRESS.partition(':')[2])
 NODES = 3
+_SCRAPES = 100
 
 
 def measure(quick):
