@@ -434,7 +434,8 @@ class Corosync {
       misuse_.push_back(std::string{call} + ": would wait for a callback");
       return CS_ERR_NOT_SUPPORTED;
     }
-    if (const auto failure = failure_of(call)) {
+    const bool only_reads = service == Service::votequorum && !connection->tracks;
+    if (const auto failure = only_reads ? std::nullopt : failure_of(call)) {
       return *failure;
     }
     do {

@@ -118,6 +118,7 @@ void start();
 // ---- Failures ----------------------------------------------------------------------------------
 
 // The next call of this C function fails and has no other effect. errno becomes `system_error`.
+// votequorum_dispatch fails only for a subscriber: the collector's thread calls it at any time.
 void fail_next(std::string_view call, cs_error_t code, int system_error = 0);
 void fail_always(std::string_view call, cs_error_t code, int system_error = 0);
 void stop_failing(std::string_view call);
