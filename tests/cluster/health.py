@@ -137,7 +137,8 @@ def health_families(cluster, node):
 
 def counters(cluster, node):
     """The counters of totem and links: {(family, labels): value}. Empty if corosync does not answer."""
-    statistics = cluster.statistics(node, 'stats.knet.node', 'stats.ipcs.global.', 'stats.srp.')
+    # If a sync begins while the tool is connected, it waits until the sync ends, which may be never.
+    statistics = cluster.statistics(node, 'stats.knet.node', 'stats.ipcs.global.', 'stats.srp.', seconds=5)
     if 'stats.srp.mcast_tx' not in statistics:
         return {}
     values = {(family, key): value for family, series in _totem_families(statistics).items()

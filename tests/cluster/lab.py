@@ -261,14 +261,14 @@ class Lab:
         """Corosync's configuration map: {key: value as text}."""
         return self._cmap(node)
 
-    def statistics(self, node, *prefixes):
-        """The keys of corosync's statistics map that have one of the prefixes."""
+    def statistics(self, node, *prefixes, seconds=None):
+        """The keys of corosync's statistics map that have one of the prefixes. Empty if it takes over `seconds`."""
         # Never read a single key with -g: that first asks for the type without a buffer for the value,
         # which crashes corosync. A listing already knows the types.
-        return self._cmap(node, '-m', 'stats', *prefixes)
+        return self._cmap(node, '-m', 'stats', *prefixes, seconds=seconds)
 
-    def _cmap(self, node, *arguments):
-        listing = self.run(node, 'corosync-cmapctl', *arguments)
+    def _cmap(self, node, *arguments, seconds=None):
+        listing = self.run(node, *(('timeout', seconds) if seconds else ()), 'corosync-cmapctl', *arguments)
         if listing is None:
             return {}
         return dict(re.findall(r'^(\S+) \(\w+\) = (.*?) *$', listing, re.MULTILINE))
