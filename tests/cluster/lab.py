@@ -333,7 +333,8 @@ class Lab:
         return self.directory.with_suffix('.conf')
 
     def log_file(self, node):
-        return self.directory / f'node{node}' / 'log' / 'corosync.log'
+        name = 'corosync.out' if self._conf.get('log_to_stderr') else 'corosync.log'
+        return self.directory / f'node{node}' / 'log' / name
 
     def _lab(self, *arguments):
         done = subprocess.run([PROGRAM, '--dir', self.directory, *map(str, arguments)],
@@ -354,7 +355,7 @@ def _long_packets(other, link):
 
 
 def corosync_conf(nodes, links=1, *, named=True, names=None, votes=None, provider=True,
-                  totem=None, quorum=None, device=None, debug=(), system=None):
+                  totem=None, quorum=None, device=None, debug=(), system=None, log_to_stderr=False):
     """The default corosync.conf of the lab, with changes for the test."""
     conf = subprocess.run([PROGRAM, 'conf', '--nodes', str(nodes), '--links', str(links)],
                           capture_output=True, text=True, check=True).stdout
@@ -370,6 +371,8 @@ def corosync_conf(nodes, links=1, *, named=True, names=None, votes=None, provide
         conf += _conf_lines({'qb': {key.removeprefix('qb_'): value for key, value in system.items()}}, '')
     elif system:
         conf += _conf_lines({'system': system}, '')
+    if log_to_stderr:
+        conf = conf.replace('to_stderr: no', 'to_stderr: yes').replace('to_logfile: yes', 'to_logfile: no')
     for subsystem in debug:
         conf = conf.replace('logging {\n', 'logging {\n' + _conf_lines(
             {'logger_subsys': {'subsys': subsystem, 'debug': 'on'}}, '    '))
@@ -505,7 +508,7 @@ class LogLine:
     @staticmethod
     def of(text):
         match = re.match(
-            r'(\w{3} +\d+ [\d:]+(?:\.\d+)?) \[\d+\] \S+ corosync (\w+) *\[(\w+) *\] (.*)', text)
+            r'(\w{3} +\d+ [\d:]+(?:\.\d+)?) (?:\[\d+\] \S+ corosync )?(\w+) *\[(\w+) *\] (.*)', text)
         if not match:
             return None
         stamp, level, subsystem, words = match.groups()

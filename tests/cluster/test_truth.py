@@ -79,7 +79,8 @@ class TruthCase(case.ClusterCase):
     # If a client sends a request during a sync, corosync spins until the sync ends. Five of them at realtime
     # priority would leave no CPU time on two cores.
     # With a priority of 0, corosync would keep the caller's.
-    CONF = {'debug': ('QB', 'TOTEM'), 'system': {'sched_rr': 'no', 'priority': 1}}
+    # A thread writes corosync's log file, and a reload drops the lines that wait for it. Stderr gets each at once.
+    CONF = {'debug': ('QB', 'TOTEM'), 'system': {'sched_rr': 'no', 'priority': 1}, 'log_to_stderr': True}
 
     # The judge itself takes the stalls of the machine into account. Other faults would come in a second storm.
     EXCUSED_SECONDS = math.inf

@@ -83,8 +83,7 @@ class Judge:
                 yield f'{GAUGE} is 0, although corosync has been changing the membership for {noticed:.1f} s'
             if any(page.series('corosync_quorate_without_node').values()):
                 yield 'it says that a node may stop, although corosync is changing the membership'
-        # A corosync that is killed loses the end of its log.
-        elif unsettled and not self._died_between(scrape.begin, scrape.end + LATE_SECONDS) and not any(
+        elif unsettled and not any(
                 change.begin < scrape.end and scrape.begin - two_polls < change.end for change in changes):
             yield f'{GAUGE} is {unsettled}, although corosync is not changing the membership'
 
