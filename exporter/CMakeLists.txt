@@ -33,6 +33,7 @@ add_library(model STATIC
   model/facts.cpp
   model/forced_quorum.cpp
   model/foretell.cpp
+  model/next_start.cpp
   model/node_list.cpp
   model/qnetd_host.cpp
   model/quorum_due.cpp
@@ -49,6 +50,22 @@ add_library(model STATIC
   model/view.cpp)
 target_link_libraries(model PUBLIC base)
 
+add_library(kernel STATIC
+  kernel/client_processes.cpp
+  kernel/client_sockets.cpp
+  kernel/sock_diag.cpp)
+target_link_libraries(kernel PUBLIC model)
+
+add_library(config STATIC
+  config/comparison.cpp
+  config/disk.cpp
+  config/file.cpp
+  config/in_force.cpp
+  config/keys.cpp
+  config/parser.cpp
+  config/service.cpp)
+target_link_libraries(config PUBLIC model PRIVATE fmt::fmt-header-only)
+
 # The part of watch/ that needs no corosync headers.
 add_library(chronicle STATIC
   watch/change_log.cpp
@@ -59,7 +76,9 @@ target_link_libraries(chronicle PUBLIC model)
 add_library(watch STATIC
   watch/attempts.cpp
   watch/cfg_reader.cpp
+  watch/cleared_counters.cpp
   watch/client_queues.cpp
+  watch/client_watch.cpp
   watch/cmap_reader.cpp
   watch/cmap_keys.cpp
   watch/collector.cpp
@@ -69,9 +88,12 @@ add_library(watch STATIC
   watch/corosync2_keys.cpp
   watch/drain.cpp
   watch/error.cpp
+  watch/file_watch.cpp
   watch/generation.cpp
   watch/host_lookup.cpp
+  watch/key_values.cpp
   watch/membership_tracker.cpp
+  watch/next_start.cpp
   watch/link_traffic.cpp
   watch/readings.cpp
   watch/statistics_reader.cpp
@@ -80,7 +102,7 @@ add_library(watch STATIC
   watch/totem_counters.cpp
   watch/votequorum_reader.cpp
   watch/watcher.cpp)
-target_link_libraries(watch PUBLIC chronicle model system)
+target_link_libraries(watch PUBLIC chronicle config kernel model system)
 target_include_directories(watch SYSTEM PUBLIC
   ${QUORUM_INCLUDE_DIRS} ${VOTEQUORUM_INCLUDE_DIRS} ${CMAP_INCLUDE_DIRS} ${CFG_INCLUDE_DIRS})
 
@@ -110,6 +132,7 @@ target_link_libraries(record PUBLIC model PRIVATE fmt::fmt-header-only nlohmann_
 
 add_library(checks STATIC
   checks/advice.cpp
+  checks/file_checks.cpp
   checks/node_checks.cpp
   checks/option_checks.cpp
   checks/review.cpp

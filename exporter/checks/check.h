@@ -27,6 +27,7 @@ struct Facts {
   const model::View& view;
   const model::RunningConfiguration& running;
   const QuorumSection* configured = nullptr;  // also null without a quorum provider
+  const QuorumSection* on_disk = nullptr;     // the same
   const model::Votes* in_force = nullptr;
   std::optional<Rules> next{};  // after a start; empty if unknown, or if corosync refuses it
   std::optional<Rules> now{};   // in force; empty if unknown

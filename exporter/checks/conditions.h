@@ -8,8 +8,11 @@
 
 namespace corosync_exporter::checks {
 
-// option_checks.cpp: the options of votequorum, and the quorum device
+// file_checks.cpp: the next start
 [[nodiscard]] std::optional<Problem> will_not_start(const Facts& facts);
+[[nodiscard]] std::optional<Problem> restart_changes(const Facts& facts);
+
+// option_checks.cpp: the options of votequorum, and the quorum device
 [[nodiscard]] std::optional<Problem> option_disabled(const Facts& facts);
 [[nodiscard]] std::optional<Problem> qnetd_on_a_node(const Facts& facts);
 [[nodiscard]] std::optional<Problem> device_does_not_fit(const Facts& facts);

@@ -123,17 +123,6 @@ std::optional<Problem> misfit_of_lms(const Facts& facts) {
 
 }  // namespace
 
-std::optional<Problem> will_not_start(const Facts& facts) {
-  const auto refusal = facts.view.refusal_at_start();
-  if (!refusal) {
-    return std::nullopt;
-  }
-  return Problem{
-      .message = fmt::format("Corosync will not start again, because {}.", reason_of(*refusal)),
-      .advice = advice_on(facts, remedies_for(*refusal, *facts.configured)) +
-                " Reload before any node restarts."};
-}
-
 std::optional<Problem> option_disabled(const Facts& facts) {
   if (facts.configured == nullptr || refusal_at_start(*facts.configured)) {
     return std::nullopt;  // will_not_start names the conflict

@@ -6,17 +6,16 @@
 namespace corosync_exporter::checks {
 namespace {
 
-std::optional<QuorumSection> quorum_section(const model::View& view,
-                                            const model::RunningConfiguration& running) {
-  if (!running.quorum || !view.has_provider()) {
+std::optional<QuorumSection> quorum_section(const std::optional<model::QuorumOptions>& options,
+                                            const std::optional<model::DeviceConfiguration>& device,
+                                            const std::vector<model::ListedNode>& nodes) {
+  if (!options) {
     return std::nullopt;
   }
-  const model::DeviceConfiguration* const device = view.configured_device();
-  return QuorumSection{
-      *running.quorum,
-      device != nullptr && device->model == "net" &&
-          (device->algorithm == "ffsplit" || device->algorithm.empty()),
-      tie_breakers_among(running.nodes, {.kind = model::TieBreaker::Kind::lowest})};
+  return QuorumSection{*options,
+                       device && device->model == "net" &&
+                           (device->algorithm == "ffsplit" || device->algorithm.empty()),
+                       tie_breakers_among(nodes, {.kind = model::TieBreaker::Kind::lowest})};
 }
 
 }  // namespace
@@ -40,11 +39,17 @@ std::optional<Review> review_of(const model::View& view, const Policy& policy) {
   }
   const auto& options = running->quorum;
   const bool has_node_list = options && !options->node_votes.empty();
-  const auto section = quorum_section(view, *running);
+  const auto section = view.has_provider()
+                           ? quorum_section(options, view.state().present->device, running->nodes)
+                           : std::nullopt;
+  const model::NextStart* const file = view.next_start();
+  const auto on_disk =
+      file != nullptr ? quorum_section(file->quorum, file->device, file->nodes) : std::nullopt;
   const model::Votes* const in_force = view.votes();
   const Facts facts{.view = view,
                     .running = *running,
                     .configured = section ? &*section : nullptr,
+                    .on_disk = on_disk ? &*on_disk : nullptr,
                     .in_force = in_force,
                     .next = section ? rules_after_start(*section) : std::nullopt,
                     .now = section && in_force != nullptr
@@ -53,6 +58,10 @@ std::optional<Review> review_of(const model::View& view, const Policy& policy) {
                     .nodes = has_node_list ? options->node_votes.size() : view.state().nodes.size(),
                     .watchdog_timeout = policy.watchdog_timeout};
   Review review{.is_complete = options.has_value(), .policy = policy};
+  if (file != nullptr) {
+    review.file = file->file;
+    review.not_compared = file->not_compared;
+  }
   for (const Check& check : all_checks()) {
     if (policy.ignored.contains(check.name)) {
       continue;

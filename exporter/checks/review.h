@@ -26,6 +26,8 @@ struct Review {
   std::vector<Finding> findings{};  // in the order of the table, so warnings come first
   bool is_complete = true;          // false if most facts are unknown after a rejected reload
   Policy policy{};
+  std::string file{};          // corosync.conf; empty if it is unknown
+  std::string not_compared{};  // why that was not compared with what is in force
 };
 
 // Empty while the configuration is unknown.

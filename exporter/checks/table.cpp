@@ -13,12 +13,23 @@ constexpr auto table = std::to_array<Check>({
     {.name = "will_not_start",
      .severity = Severity::warning,
      .find = will_not_start,
-     .finds = "Corosync runs with quorum options that it will refuse at its next start. A reload "
-              "only logs the conflict. The usual case is a quorum device beside `two_node`, "
-              "`last_man_standing`, `auto_tie_breaker` or `allow_downscale`, or one without the "
-              "`votes` that `expected_votes` or weighted nodes require.",
-     .remedy = "Resolve the conflict that the finding names, and reload, before any node restarts.",
-     .source = "`votequorum_readconfig` in corosync's `exec/votequorum.c`"},
+     .finds =
+         "Corosync will refuse corosync.conf at its next start. The finding names the line, or "
+         "the conflict: usually a quorum device beside `two_node`, `last_man_standing`, "
+         "`auto_tie_breaker` or `allow_downscale`, or one without the `votes` that "
+         "`expected_votes` or weighted nodes require. A reload only logs such a conflict.",
+     .remedy = "Correct the file, and reload, before any node restarts.",
+     .source = "corosync's `exec/coroparse.c`, `totemconfig.c` and `votequorum.c`"},
+    {.name = "restart_changes",
+     .severity = Severity::warning,
+     .find = restart_changes,
+     .finds =
+         "After a restart, this node would run with other settings than it does now, and "
+         "perhaps stay alone. [The file differs from what is in force](#the-file-on-the-disk), "
+         "or a name in it has another address now.",
+     .remedy = "Undo the change, or apply it as the finding says: with a reload, or "
+               "[a restart of the whole cluster](maintenance.md#a-restart-that-applies-a-setting).",
+     .source = "`remove_ro_entries` in corosync's `exec/cfg.c`"},
     {.name = "node_listed_twice",
      .severity = Severity::warning,
      .find = node_listed_twice,
@@ -62,12 +73,14 @@ constexpr auto table = std::to_array<Check>({
     {.name = "slower_than_watchdog",
      .severity = Severity::warning,
      .find = slower_than_watchdog,
-     .finds = "`token` and `consensus` in force add up to more than three quarters of "
-              "`--fencing.watchdog-timeout`. That is how long the other nodes need for a new "
-              "membership after a crash, so their watchdogs may reset them, too. With corosync's "
-              "defaults and a watchdog of 60 s, this begins at 29 nodes.",
-     .remedy = "Lower `token_coefficient` or `token`. Proxmox VE creates new clusters with "
-               "`token_coefficient: 125`.",
+     .finds =
+         "After a crash, a new membership takes more than three quarters of "
+         "`--fencing.watchdog-timeout`, so the other nodes may be reset, too. It takes `token` "
+         "and `consensus`, and at least 1.2 times the `timeout` of a quorum device. With "
+         "corosync's "
+         "defaults and a watchdog of 60 s, this begins at 29 nodes.",
+     .remedy = "Lower the timeout that the finding names. From pve-cluster 9.1.0 on, Proxmox VE "
+               "creates clusters with `token_coefficient: 125`.",
      .source = "Proxmox VE Administration Guide, \"Changing the Token Coefficient\""},
     {.name = "consensus_too_short",
      .severity = Severity::warning,
@@ -155,7 +168,8 @@ constexpr auto table = std::to_array<Check>({
      .find = not_encrypted,
      .finds = "The traffic between the nodes is not encrypted.",
      .remedy = "Create a key with corosync-keygen, copy it to all nodes, and set `crypto_cipher` "
-               "and `crypto_hash`. Corosync 3 encrypts only with the transport `knet`.",
+               "and `crypto_hash`. Corosync 3 encrypts only with the transport `knet`. With "
+               "another transport, the change needs a restart of the whole cluster.",
      .source = "corosync.conf(5)"},
 });
 static_assert(std::ranges::is_sorted(table, {}, &Check::severity));

@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <ratio>
 #include <string>
 
 #include "checks/conditions.h"
@@ -10,6 +11,7 @@
 namespace corosync_exporter::checks {
 namespace {
 
+using model::usual_consensus;
 using std::chrono::milliseconds;
 
 // From this number of nodes on, corosync adds token_coefficient to the token timeout.
@@ -20,10 +22,28 @@ std::string seconds_text(milliseconds duration) {
   return fmt::format("{:.10g} s", std::chrono::duration<double>{duration}.count());
 }
 
-// 1.2 times the token timeout, rounded down as in totemconfig.c.
-milliseconds usual_consensus(milliseconds token) {
-  constexpr int fifths = 5;
-  return token + token / fifths;
+// The sync waits until qnetd has given the silent node up: after one and a half heartbeats, each of
+// 0.8 times the device's timeout (corosync-qnetd(8)).
+std::optional<Problem> slower_with_device(const Facts& facts, milliseconds ring,
+                                          milliseconds limit) {
+  const model::DeviceConfiguration* const device = facts.view.configured_device();
+  if (device == nullptr || device->model != "net") {
+    return std::nullopt;
+  }
+  using Share = std::ratio_multiply<std::ratio<3, 2>, std::ratio<4, 5>>;
+  const milliseconds wait =
+      std::min(device->timeout * Share::num / Share::den, ring + device->sync_timeout);
+  if (wait <= limit) {
+    return std::nullopt;
+  }
+  return Problem{.message = fmt::format(
+                     "After a crash, a new membership waits about {} for the quorum device, "
+                     "and the watchdog resets a node after {}. One crash may reset all nodes.",
+                     seconds_text(wait), seconds_text(facts.watchdog_timeout.value())),
+                 .advice = fmt::format(
+                     "Raise the watchdog's timeout to at least {}, or lower the device's "
+                     "timeout to at most {}.",
+                     seconds_text(wait * 4 / 3), seconds_text(limit * Share::den / Share::num))};
 }
 
 }  // namespace
@@ -36,7 +56,7 @@ std::optional<Problem> slower_than_watchdog(const Facts& facts) {
   }
   const milliseconds limit = *facts.watchdog_timeout * 3 / 4;
   if (*token + *consensus <= limit) {
-    return std::nullopt;
+    return slower_with_device(facts, *token + *consensus, limit);
   }
   return Problem{
       .message = fmt::format(
@@ -110,7 +130,9 @@ std::optional<Problem> not_encrypted(const Facts& facts) {
               : "The traffic between the nodes is signed, but not encrypted.",
       .advice =
           fmt::format("Set crypto_cipher and crypto_hash, with the same authkey on all nodes.{}",
-                      is_knet ? "" : " In corosync 3, that needs the transport knet.")};
+                      is_knet ? ""
+                              : " That needs a restart of the whole cluster, and in corosync 3 the "
+                                "transport knet.")};
 }
 
 }  // namespace corosync_exporter::checks

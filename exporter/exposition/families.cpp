@@ -155,6 +155,11 @@ void add_membership(const FamilySink& sink, const View& view) {
   add_known(sink, "corosync_sync_in_progress", view.syncing());
   add_per_node(sink, view.state(), "corosync_node_member",
                [&](NodeId id, const Node& /*node*/) { return view.member(id); });
+  add_per_node(sink, view.state(), "corosync_node_config_outdated",
+               [&](NodeId id, const Node& /*node*/) {
+                 return view.newer_version_than(id) && view.member(id) == false ? std::optional{1}
+                                                                                : std::nullopt;
+               });
 }
 
 void add_membership_history(const FamilySink& sink, const ClusterState& state) {
@@ -406,6 +411,19 @@ void add_totem(const FamilySink& sink, const Totem& totem) {
   queued.give_to(sink);
 }
 
+void add_clients(const FamilySink& sink, const Clients& clients) {
+  Family connections{"corosync_ipc_clients"};
+  Family unread{"corosync_ipc_unread_seconds"};
+  for (const auto& [name, service] : clients.services) {
+    connections.add(number(service.connections), {{"service", name}});
+    if (clients.shows_reads) {
+      unread.add(in_seconds(service.unread_for), {{"service", name}});
+    }
+  }
+  connections.give_to(sink);
+  unread.give_to(sink);
+}
+
 void add_resets(const FamilySink& sink, const Resets& resets) {
   Family counts{"corosync_host_resets_total"};
   for (const QuorumState state : quorum_states) {
@@ -454,6 +472,9 @@ void present_families(const View& view, const FamilySink& sink) {
   add_redundant_rings(sink, view);
   if (const Totem* const totem = view.totem()) {
     add_totem(sink, *totem);
+  }
+  if (const Clients* const clients = view.clients()) {
+    add_clients(sink, *clients);
   }
 }
 

@@ -209,6 +209,12 @@ class Transition {
     state_.nodes = std::move(nodes);
   }
 
+  void operator()(NextStartRead&& event) {
+    if (state_.present) {
+      state_.present->next_start = std::move(event.next);
+    }
+  }
+
   void operator()(const LocalNodeRead& event) {
     if (heard()) {
       state_.local_node = event.id;
@@ -238,18 +244,17 @@ class Transition {
     }
   }
 
+  void operator()(ClientsSeen&& event) {
+    if (state_.present) {
+      state_.present->clients = std::move(event.clients);
+      succeed(Source::kernel);
+    }
+  }
+
   void operator()(const SourceRead& event) {
-    if (!heard()) {
-      return;
+    if (heard()) {
+      succeed(event.source);
     }
-    SourceStatus& status = state_.sources[event.source];
-    if (status.failure) {
-      tell({.kind = ChangeKind::source_recovered, .source = event.source});
-    }
-    status.up = true;
-    status.last_success = std::max(status.last_success.value_or(now_), now_);
-    status.failure.reset();
-    status.interrupted = false;
   }
 
   void operator()(const ReadingFailed& event) {
@@ -288,6 +293,17 @@ class Transition {
 
  private:
   void tell(Change change) { changes_.push_back(std::move(change)); }
+
+  void succeed(Source source) {
+    SourceStatus& status = state_.sources[source];
+    if (status.failure) {
+      tell({.kind = ChangeKind::source_recovered, .source = source});
+    }
+    status.up = true;
+    status.last_success = std::max(status.last_success.value_or(now_), now_);
+    status.failure.reset();
+    status.interrupted = false;
+  }
 
   // An attempt to connect failed, or the connection ended before corosync had reported its state.
   void fail(const Failure& failure) {
@@ -466,14 +482,13 @@ class Transition {
   // because it is then unknown which nodes belong to the cluster, and without a membership, because
   // the members are unknown.
   void forget_former(std::map<NodeId, Node>& nodes) const {
-    const auto is_configured = [](const auto& entry) { return entry.second.configured; };
     const auto& membership = state_.present->membership;
-    if (!membership || std::ranges::none_of(nodes, is_configured)) {
+    if (!membership || listed_count(nodes) == 0) {
       return;
     }
     const auto& members = membership->members;
     std::erase_if(nodes, [&](const auto& entry) {
-      return !is_configured(entry) && std::ranges::find(members, entry.first) == members.end();
+      return !entry.second.configured && std::ranges::find(members, entry.first) == members.end();
     });
   }
 

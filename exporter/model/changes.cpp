@@ -9,63 +9,119 @@
 namespace corosync_exporter::model {
 namespace {
 
+enum class Field {
+  none,
+  nodes,
+  links,
+  source,
+  ring,
+  client,  // these can be the subject
+  failure,
+  signs,
+  votes,
+  mtu_bytes,
+  lasted,
+  times,
+  sent
+};
+
 struct ChangeRow {
   ChangeKind kind;
   std::string_view name;
   Weight weight;
+  Field subject = Field::none;
+  std::array<Field, 3> needs{};     // beside its subject
+  std::optional<ChangeKind> end{};  // if it begins a trouble that lasts
 };
-constexpr auto change_table = std::to_array<ChangeRow>({
-    {ChangeKind::connected, "connected", Weight::good},
-    {ChangeKind::connection_failed, "connection_failed", Weight::warning},
-    {ChangeKind::disconnected, "disconnected", Weight::warning},
-    {ChangeKind::fell_silent, "fell_silent", Weight::warning},
-    {ChangeKind::answers_again, "answers_again", Weight::good},
-    {ChangeKind::nodes_left, "nodes_left", Weight::warning},
-    {ChangeKind::nodes_joined, "nodes_joined", Weight::good},
-    {ChangeKind::nodes_added, "nodes_added", Weight::info},
-    {ChangeKind::nodes_removed, "nodes_removed", Weight::info},
-    {ChangeKind::quorum_lost, "quorum_lost", Weight::critical},
-    {ChangeKind::quorum_regained, "quorum_regained", Weight::good},
-    {ChangeKind::source_failed, "source_failed", Weight::warning},
-    {ChangeKind::source_recovered, "source_recovered", Weight::good},
-    {ChangeKind::links_down, "links_down", Weight::warning},
-    {ChangeKind::links_up, "links_up", Weight::good},
-    {ChangeKind::mtu_fell, "mtu_fell", Weight::warning},
-    {ChangeKind::mtu_rose, "mtu_rose", Weight::good},
-    {ChangeKind::device_votes, "device_votes", Weight::good},
-    {ChangeKind::device_silent, "device_silent", Weight::warning},
-    {ChangeKind::expected_votes, "expected_votes_changed", Weight::info},
-    {ChangeKind::clock_put_forward, "clock_put_forward", Weight::info},
-    {ChangeKind::clock_put_back, "clock_put_back", Weight::info},
-    {ChangeKind::token_lost, "token_lost", Weight::warning},
-    {ChangeKind::consensus_timed_out, "consensus_timed_out", Weight::warning},
-    {ChangeKind::departure_observed, "departure_observed", Weight::info},
-    {ChangeKind::scheduling_pause, "scheduling_pause", Weight::warning},
-    {ChangeKind::links_flapped, "links_flapped", Weight::warning},
-    {ChangeKind::retransmits, "retransmits", Weight::warning},
-    {ChangeKind::slow_sync, "slow_sync", Weight::warning},
-    {ChangeKind::reloaded, "reloaded", Weight::info},
-    {ChangeKind::reload_failed, "reload_failed", Weight::warning},
-    {ChangeKind::sync_stuck, "sync_stuck", Weight::warning},
-    {ChangeKind::membership_unsettled, "membership_unsettled", Weight::critical},
-    {ChangeKind::membership_settled, "membership_settled", Weight::good},
-    {ChangeKind::network_fault, "network_fault", Weight::warning},
-    {ChangeKind::network_fault_over, "network_fault_over", Weight::good},
-    {ChangeKind::client_stuck, "client_stuck", Weight::warning},
-    {ChangeKind::client_stuck_over, "client_stuck_over", Weight::good},
-    {ChangeKind::ring_faulty, "ring_faulty", Weight::warning},
-    {ChangeKind::ring_recovered, "ring_recovered", Weight::good},
-    {ChangeKind::exporter_started, "exporter_started", Weight::info},
-    {ChangeKind::exporter_stopped, "exporter_stopped", Weight::info},
-    {ChangeKind::exporter_killed, "exporter_killed", Weight::warning},
-    {ChangeKind::host_reset, "host_reset", Weight::critical},
-    {ChangeKind::entries_dropped, "entries_dropped", Weight::warning},
-});
 
+using enum ChangeKind;
+using enum Field;
+using enum Weight;
+constexpr auto change_table = std::to_array<ChangeRow>({
+    {connected, "connected", good},
+    {connection_failed, "connection_failed", warning, none, {failure}, connected},
+    {disconnected, "disconnected", warning, none, {failure}, connected},
+    {fell_silent, "fell_silent", warning, none, {}, answers_again},
+    {answers_again, "answers_again", good},
+    {nodes_left, "nodes_left", warning, nodes, {}, nodes_joined},
+    {nodes_joined, "nodes_joined", good, nodes},
+    {nodes_added, "nodes_added", info, nodes},
+    {nodes_removed, "nodes_removed", info, nodes},
+    {quorum_lost, "quorum_lost", critical, none, {}, quorum_regained},
+    {quorum_regained, "quorum_regained", good, none, {lasted}},
+    {source_failed, "source_failed", warning, source, {failure}, source_recovered},
+    {source_recovered, "source_recovered", good, source},
+    {links_down, "links_down", warning, links, {}, links_up},
+    {links_up, "links_up", good, links},
+    {mtu_fell, "mtu_fell", warning, links, {mtu_bytes}, mtu_rose},
+    {mtu_rose, "mtu_rose", good, links, {mtu_bytes}},
+    {device_votes, "device_votes", good, nodes},
+    {device_silent, "device_silent", warning, nodes, {}, device_votes},
+    {expected_votes, "expected_votes_changed", info, none, {votes}},
+    {clock_put_forward, "clock_put_forward", info, none, {lasted}},
+    {clock_put_back, "clock_put_back", info, none, {lasted}},
+    {token_lost, "token_lost", warning, none, {times}},
+    {consensus_timed_out, "consensus_timed_out", warning, none, {times}},
+    {departure_observed, "departure_observed", info, nodes, {signs}, nodes_joined},
+    {scheduling_pause, "scheduling_pause", warning, none, {times, lasted}},
+    {links_flapped, "links_flapped", warning, links, {times}},
+    {retransmits, "retransmits", warning, none, {times, sent, lasted}},
+    {slow_sync, "slow_sync", warning, none, {lasted}},
+    {reloaded, "reloaded", info},
+    {reload_failed, "reload_failed", warning, none, {}, reloaded},
+    {sync_stuck, "sync_stuck", warning, none, {lasted}, membership_settled},
+    {membership_unsettled, "membership_unsettled", critical, none, {lasted}, membership_settled},
+    {membership_settled, "membership_settled", good, none, {lasted}},
+    {network_fault, "network_fault", warning, none, {}, network_fault_over},
+    {network_fault_over, "network_fault_over", good},
+    {client_stuck, "client_stuck", warning, client, {}, client_stuck_over},
+    {client_stuck_over, "client_stuck_over", good, client},
+    {ring_faulty, "ring_faulty", warning, ring, {}, ring_recovered},
+    {ring_recovered, "ring_recovered", good, ring},
+    {exporter_started, "exporter_started", info},
+    {exporter_stopped, "exporter_stopped", info},
+    {exporter_killed, "exporter_killed", warning},
+    {host_reset, "host_reset", critical},
+    {entries_dropped, "entries_dropped", warning, none, {times}},
+});
 static_assert(change_table.size() == static_cast<std::size_t>(ChangeKind::entries_dropped) + 1);
 
 const ChangeRow& row_of(ChangeKind kind) {
   return *std::ranges::find(change_table, kind, &ChangeRow::kind);
+}
+
+// Whether the field has the same value in both.
+bool is_equal(Field field, const Change& one, const Change& other) {
+  const auto in = [&](auto member) { return one.*member == other.*member; };
+  switch (field) {
+    case none:
+      return true;
+    case nodes:
+      return in(&Change::nodes);
+    case links:
+      return in(&Change::links);
+    case source:
+      return in(&Change::source);
+    case ring:
+      return in(&Change::ring);
+    case client:
+      return in(&Change::client);
+    case failure:
+      return in(&Change::failure);
+    case signs:
+      return in(&Change::signs);
+    case votes:
+      return in(&Change::votes);
+    case mtu_bytes:
+      return in(&Change::mtu_bytes);
+    case lasted:
+      return in(&Change::lasted);
+    case times:
+      return in(&Change::times);
+    case sent:
+      return in(&Change::sent);
+  }
+  return false;
 }
 
 }  // namespace
@@ -82,6 +138,18 @@ std::string_view name_of(Weight weight) {
       return "critical";
   }
   return "";
+}
+
+std::optional<ChangeKind> end_of(ChangeKind kind) { return row_of(kind).end; }
+
+bool is_whole(const Change& change) {
+  const auto has = [&](Field field) { return field == none || !is_equal(field, change, {}); };
+  const ChangeRow& row = row_of(change.kind);
+  return has(row.subject) && std::ranges::all_of(row.needs, has);
+}
+
+bool has_subject_of(const Change& change, const Change& other) {
+  return is_equal(row_of(other.kind).subject, change, other);
 }
 
 Weight weight_of(ChangeKind kind) { return row_of(kind).weight; }

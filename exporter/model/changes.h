@@ -16,64 +16,64 @@
 
 namespace corosync_exporter::model {
 
+// changes.cpp has a row for each: its name, weight, subject and fields, and what ends it.
 enum class ChangeKind {
   connected,          // and knows membership and verdict
-  connection_failed,  // `failure`: an attempt failed for another reason than the one before
-  disconnected,       // `failure`
-  fell_silent,        // corosync has sent nothing for `stale_after`
+  connection_failed,  // for another reason than the attempt before
+  disconnected,
+  fell_silent,  // corosync has sent nothing for `stale_after`
   answers_again,
-  nodes_left,     // `nodes`
-  nodes_joined,   // `nodes`
-  nodes_added,    // `nodes`: to the configuration
-  nodes_removed,  // `nodes`, `names`: from the configuration
+  nodes_left,
+  nodes_joined,
+  nodes_added,    // to the configuration
+  nodes_removed,  // from it; with `names`
   quorum_lost,
-  quorum_regained,    // `lasted`: how long it was lost, as far as observed
-  source_failed,      // `source`, `failure`
-  source_recovered,   // `source`
-  links_down,         // `links`: no longer connected, and part of both readings
-  links_up,           // `links`
-  mtu_fell,           // `links`, `mtu_bytes`: it is low now (has_low_mtu)
-  mtu_rose,           // `links`, `mtu_bytes`: it no longer is
-  device_votes,       // `nodes`: their quorum device casts its vote again
-  device_silent,      // `nodes`: their quorum device no longer casts its vote
-  expected_votes,     // `votes`: from, to
+  quorum_regained,  // `lasted`: how long it was lost, as far as observed
+  source_failed,
+  source_recovered,
+  links_down,  // they are part of both readings
+  links_up,
+  mtu_fell,  // it is low now (has_low_mtu)
+  mtu_rose,
+  device_votes,  // the quorum device of these nodes
+  device_silent,
+  expected_votes,
   clock_put_forward,  // `lasted`: by how much
-  clock_put_back,     // `lasted`: by how much
-  sync_stuck,  // `lasted`: for at least this long, corosync has not announced totem's new ring
-  membership_unsettled,  // `lasted`: so far, which is longer than an ordinary change
-  membership_settled,    // `lasted`: in all; only after membership_unsettled
-  // What corosync's counters reveal (symptoms.h):
-  token_lost,           // `times`
-  consensus_timed_out,  // `times`
-  departure_observed,   // `nodes`, `signs`: what this node saw before they left
-  scheduling_pause,     // `times`, `lasted`: in total
-  links_flapped,        // `links`: down and up again between two readings; `times`: in total
-  retransmits,          // `times`: messages sent again; `sent`: new ones; within `lasted`
-  slow_sync,            // `lasted`: from a new ring to its verdict
-  reloaded,             // corosync.conf
+  clock_put_back,
+  sync_stuck,            // corosync has not announced totem's new ring
+  membership_unsettled,  // for longer than an ordinary change
+  membership_settled,    // only after membership_unsettled
+  // What readings reveal (symptoms.h):
+  token_lost,
+  consensus_timed_out,
+  departure_observed,  // `signs`: what this node saw before they left
+  scheduling_pause,    // `lasted`: in total
+  links_flapped,       // down and up again between two readings
+  retransmits,         // `times`: messages sent again; `sent`: new ones; within `lasted`
+  slow_sync,           // `lasted`: from a new ring to its verdict
+  reloaded,            // corosync.conf
   reload_failed,
   network_fault,  // corosync suspects a firewall or the network interface
   network_fault_over,
-  client_stuck,       // `process`: corosync holds messages that it does not read
-  client_stuck_over,  // `process`: it has read them, or has gone
-  ring_faulty,        // `ring`: a redundant ring of corosync 2
-  ring_recovered,     // `ring`
+  client_stuck,
+  client_stuck_over,  // it has read its messages, or has gone
+  ring_faulty,        // a redundant ring of corosync 2
+  ring_recovered,
   // Only in the record:
   exporter_started,
   exporter_stopped,
   exporter_killed,  // the last entry of a run without a clean end; the machine kept running
   host_reset,       // the same, but the machine booted afterwards
-  entries_dropped   // `times`: the disk did not take them
+  entries_dropped   // the disk did not take them
 };
-
-// A sync usually takes milliseconds.
-inline constexpr std::chrono::seconds slow_sync_from{2};
 
 // How serious a change is, from good to critical.
 enum class Weight { good, info, warning, critical };
 [[nodiscard]] std::string_view name_of(Weight weight);
 [[nodiscard]] Weight weight_of(ChangeKind kind);
 
+// Empty if a change of this kind is over at once.
+[[nodiscard]] std::optional<ChangeKind> end_of(ChangeKind kind);
 // The names are stable: the JSON and stored records have them.
 [[nodiscard]] std::string_view name_of(ChangeKind kind);
 [[nodiscard]] std::optional<ChangeKind> change_kind_from(std::string_view name);
@@ -96,6 +96,15 @@ struct Signs {
   bool operator==(const Signs&) const = default;
 };
 
+// The kernel shows a client's service and socket. Only corosync knows the name of its process, and
+// tells it once it holds messages in its memory. Nothing relates the two.
+struct Client {
+  std::string process{};
+  std::string service{};
+  std::uint32_t socket = 0;
+  bool operator==(const Client&) const = default;
+};
+
 struct Change {
   ChangeKind kind{};
   std::vector<NodeId> nodes{};
@@ -113,9 +122,14 @@ struct Change {
   std::optional<std::uint64_t> sent{};
   std::optional<Signs> signs{};
   std::optional<std::uint32_t> ring{};
-  std::string process{};
+  Client client{};
   bool operator==(const Change&) const = default;
 };
+
+// Whether it has the fields that its kind needs.
+[[nodiscard]] bool is_whole(const Change& change);
+// Whether it is about the same nodes, links, source, ring or client.
+[[nodiscard]] bool has_subject_of(const Change& change, const Change& other);
 
 // Like that of its kind, but it is ordinary that corosync does not run yet, as at each boot. If it
 // has ended, that is a change of its own.

@@ -18,6 +18,11 @@ Duration loss_under_way(const ClusterState& state, SteadyTime now) {
 
 }  // namespace
 
+std::size_t listed_count(const std::map<NodeId, Node>& nodes) {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(nodes, [](const auto& node) { return node.second.configured; }));
+}
+
 std::optional<Identity> identity_of(const ClusterState& state) {
   const auto self = state.local_node ? state.nodes.find(*state.local_node) : state.nodes.end();
   if (!state.info || self == state.nodes.end() || !self->second.name) {
@@ -72,7 +77,8 @@ Known known_at(const ClusterState& state, SteadyTime now) {
           .settled = proven && now - *proven <= state.stale_after,
           .votes = present && is_current(state, Source::votequorum, now),
           .configuration = present && is_current(state, Source::cmap, now),
-          .reachability = present && is_current(state, Source::cfg, now)};
+          .reachability = present && is_current(state, Source::cfg, now),
+          .clients = present && is_current(state, Source::kernel, now)};
 }
 
 std::optional<Duration> loss_so_far(const ClusterState& state, SteadyTime now) {

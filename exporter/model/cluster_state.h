@@ -20,6 +20,7 @@
 
 #include "base/time.h"
 #include "model/facts.h"
+#include "model/next_start.h"
 #include "model/retransmits.h"
 #include "model/running_configuration.h"
 #include "model/settlement.h"
@@ -58,10 +59,12 @@ struct Present {
   QuorumRules rules{};
   std::optional<DeviceConfiguration> device{};
   Shared<RunningConfiguration> running{};
+  Shared<NextStart> next_start{};
   RedundantRings redundant_rings{};
   SharedMap<NodeId, Reachability> reachability{};
   SharedMap<LinkId, LinkStatistics> link_statistics{};
   Shared<Totem> totem{};
+  Shared<Clients> clients{};
   bool operator==(const Present&) const = default;
 };
 
@@ -101,6 +104,9 @@ struct Node {
   std::optional<SteadyTime> last_left{};
   bool operator==(const Node&) const = default;
 };
+// The entries of the node list; 0 if there is none.
+[[nodiscard]] std::size_t listed_count(const std::map<NodeId, Node>& nodes);
+
 struct Notifications {
   std::uint64_t quorum_nodelist = 0;
   std::uint64_t quorum_quorum = 0;
@@ -197,6 +203,7 @@ struct Known {
   bool votes = false;    // values from readings
   bool configuration = false;
   bool reachability = false;
+  bool clients = false;
   bool operator==(const Known&) const = default;
 };
 [[nodiscard]] Known known_at(const ClusterState& state, SteadyTime now);

@@ -11,6 +11,7 @@
 
 #include "base/time.h"
 #include "model/facts.h"
+#include "model/next_start.h"
 #include "model/running_configuration.h"
 #include "model/shared.h"
 
@@ -71,6 +72,9 @@ struct ConfigurationRead {  // cmap's icmap
   Shared<RunningConfiguration> running{};
   RedundantRings redundant_rings{};
 };
+struct NextStartRead {  // a part of the source cmap
+  Shared<NextStart> next{};
+};
 struct LocalNodeRead {  // corosync_cfg_local_get
   NodeId id{};
 };
@@ -88,6 +92,10 @@ struct RingActivityRead {  // also if the totem collector is off
   RingActivity activity{};
 };
 
+// A whole reading of Source::kernel. Unlike the others, it is no sign that corosync lives.
+struct ClientsSeen {
+  Clients clients{};
+};
 // The source was read completely. On a new connection and after a failure, its values count only
 // after this event.
 struct SourceRead {
@@ -115,11 +123,11 @@ struct Answered {
   SteadyTime at{};
 };
 
-using Event =
-    std::variant<Connected, ConnectFailed, Disconnected, NodeListNotified, QuorumNotified,
-                 VotequorumNodeListNotified, VotequorumQuorumNotified, ExpectedVotesNotified,
-                 DeviceInfoNotified, VotesRead, ConfigurationRead, LocalNodeRead, ReachabilityRead,
-                 LinkStatisticsRead, TotemRead, NewestRingRead, RingActivityRead, SourceRead,
-                 ReadingFailed, ReadingInterrupted, CallCancelled, Answered>;
+using Event = std::variant<Connected, ConnectFailed, Disconnected, NodeListNotified, QuorumNotified,
+                           VotequorumNodeListNotified, VotequorumQuorumNotified,
+                           ExpectedVotesNotified, DeviceInfoNotified, VotesRead, ConfigurationRead,
+                           NextStartRead, LocalNodeRead, ReachabilityRead, LinkStatisticsRead,
+                           TotemRead, NewestRingRead, RingActivityRead, ClientsSeen, SourceRead,
+                           ReadingFailed, ReadingInterrupted, CallCancelled, Answered>;
 
 }  // namespace corosync_exporter::model

@@ -11,6 +11,8 @@ std::string_view name_of(Source source) {
       return "cmap";
     case Source::cfg:
       return "cfg";
+    case Source::kernel:
+      return "kernel";
   }
   return "";
 }
@@ -33,7 +35,7 @@ bool has_low_mtu(const LinkStatus& link) {
 }
 
 std::uint64_t failures_of(const LinkStatistics& link) {
-  return link.downs > 0 ? link.downs - 1 : 0;
+  return link.downs > 0 && link.counts_its_start ? link.downs - 1 : link.downs;
 }
 
 std::optional<RingActivity> activity_of(const Totem& totem) {

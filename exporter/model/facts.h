@@ -39,8 +39,10 @@ struct Failure {
   bool operator==(const Failure&) const = default;
 };
 
-// The services that the collector reads from.
-enum class Source { votequorum, cmap, cfg };
+// Where readings come from: corosync's services, and the kernel.
+enum class Source { votequorum, cmap, cfg, kernel };
+inline constexpr std::array all_sources{Source::votequorum, Source::cmap, Source::cfg,
+                                        Source::kernel};
 [[nodiscard]] std::string_view name_of(Source source);
 
 // ---- votequorum ----
@@ -180,10 +182,11 @@ struct LinkStatistics {  // cmap's stats.knet.nodeN.linkL
   std::optional<std::chrono::microseconds> latency_max{};
   std::uint64_t downs = 0;
   std::uint64_t ups = 0;
+  bool counts_its_start = true;  // as a down; false if that was cleared before the first reading
   std::map<Traffic, TrafficCounters> traffic{};
   bool operator==(const LinkStatistics&) const = default;
 };
-// How often the link went down after it was up: knet counts its initial state as a down.
+// How often the link went down after it was up.
 [[nodiscard]] std::uint64_t failures_of(const LinkStatistics& link);
 using LinkId = std::pair<NodeId, LinkNumber>;
 
@@ -255,5 +258,26 @@ struct Totem {
 };
 // Empty if one of its counters is unknown.
 [[nodiscard]] std::optional<RingActivity> activity_of(const Totem& totem);
+
+// ---- Clients ----
+
+// The connections of other programs to corosync, as the kernel shows them.
+struct Clients {
+  struct Service {
+    std::uint64_t connections = 0;
+    Duration unread_for{};  // the longest time for which one has read none of what waits for it
+    bool operator==(const Service&) const = default;
+  };
+  struct Stuck {
+    std::string service{};
+    Duration unread_for{};
+    bool operator==(const Stuck&) const = default;
+  };
+  std::map<std::string, Service> services{};
+  std::map<std::uint32_t, Stuck> stuck{};  // by the inode of the client's socket
+  bool is_one_behind = false;              // its queue does not get empty, although it may read
+  bool shows_reads = true;                 // not with `qb_ipc_type: socket`
+  bool operator==(const Clients&) const = default;
+};
 
 }  // namespace corosync_exporter::model

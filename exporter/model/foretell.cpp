@@ -288,25 +288,6 @@ std::string label_of(const View& view, NodeId id) {
                                                                  : to_string(id);
 }
 
-// Corosync exits when it joins nodes with a higher version, unless it has none (exec/cmap.c).
-std::vector<std::string> outdated_among(const View& view, const std::vector<NodeId>& stopping) {
-  const auto version_of = [&](NodeId id) {
-    const auto known = view.state().nodes.find(id);
-    return known != view.state().nodes.end() ? known->second.version.value_or(0) : 0;
-  };
-  std::uint64_t highest = 0;
-  for (const NodeId id : view.membership()->members) {
-    highest = std::max(highest, version_of(id));
-  }
-  std::vector<std::string> names;
-  for (const NodeId id : stopping) {
-    if (version_of(id) != 0 && version_of(id) < highest) {
-      names.push_back(label_of(view, id));
-    }
-  }
-  return names;
-}
-
 }  // namespace
 
 std::optional<std::vector<NodeId>> members_named(const View& view,
@@ -333,18 +314,6 @@ std::optional<std::vector<NodeId>> members_named(const View& view,
     ids.push_back(*view.local_node());
   }
   return ids;
-}
-
-std::vector<NodeId> unlisted_members(const View& view) {
-  std::vector<NodeId> unlisted;
-  bool has_node_list = false;
-  for (const auto& [id, node] : view.state().nodes) {
-    has_node_list |= node.configured;
-    if (!node.configured && view.member(id) == true) {
-      unlisted.push_back(id);
-    }
-  }
-  return has_node_list ? unlisted : std::vector<NodeId>{};
 }
 
 Foretold foretell(const Partition& partition, const std::vector<NodeId>& stopping, Stop how) {
@@ -384,7 +353,6 @@ std::variant<Partition, Cause> partition_of(const View& view) {
       .auto_tie_breaker = votes->auto_tie_breaker,
       .allow_downscale = votes->allow_downscale,
       .rules = view.quorum_rules(),
-      .unlisted = unlisted_members(view),
       .is_proven = view.is_settled(),
       .is_busy = was_interrupted(view, Source::votequorum) || was_interrupted(view, Source::cfg)};
   Partition::Device device{.votes = votes->qdevice.value_or(0),
@@ -395,6 +363,9 @@ std::variant<Partition, Cause> partition_of(const View& view) {
       return Cause::not_read;
     }
     partition.members[id] = voter->second.votes;
+    if (view.is_unlisted(id)) {
+      partition.unlisted.push_back(id);
+    }
     if (view.reachable(id) == false) {
       partition.unreachable.push_back(id);
     }
@@ -443,9 +414,20 @@ Concerns concerns_about(const View& view, const std::vector<std::string>& names,
   if (!stopping) {
     return concerns;
   }
-  concerns.may_reload_have_failed = running != nullptr && running->may_reload_have_failed &&
-                                    std::ranges::count(*stopping, view.local_node()) != 0;
-  concerns.outdated = outdated_among(view, *stopping);
+  const auto self = view.local_node();
+  if (self && std::ranges::count(*stopping, *self) != 0) {
+    concerns.next_start =
+        view.next_start() != nullptr ? view.state().present->next_start : std::nullopt;
+    concerns.may_reload_have_failed = running != nullptr && running->may_reload_have_failed &&
+                                      !(concerns.next_start && concerns.next_start->is_parsed);
+  } else if (self && view.clients() != nullptr && !view.clients()->stuck.empty()) {
+    concerns.has_stuck_client = label_of(view, *self);
+  }
+  for (const NodeId id : *stopping) {
+    if (view.newer_version_than(id)) {
+      concerns.outdated.push_back(label_of(view, id));
+    }
+  }
   if (view.membership()->members.size() < stopping->size() + 2) {
     return concerns;  // a node that remains alone needs no links
   }

@@ -111,9 +111,6 @@ class NoSuchMember : public std::runtime_error {
 [[nodiscard]] std::optional<std::vector<NodeId>> members_named(
     const View& view, const std::vector<std::string>& names);
 
-// The members that this node's node list lacks. None if there is no node list.
-[[nodiscard]] std::vector<NodeId> unlisted_members(const View& view);
-
 // The outlook if all nodes in `stopping` are down at the same time. While the membership may be
 // old, it is `lost` or `unknown`. REQUIRES: they are members, and each is listed once.
 [[nodiscard]] Foretold foretell(const Partition& partition, const std::vector<NodeId>& stopping,
@@ -128,11 +125,14 @@ struct Concerns {
   std::vector<std::string> on_last_link{};   // names of other members with one link left of several
   bool has_faulty_ring = false;              // of corosync 2
   bool are_links_unknown = false;            // although there are several
+  // After the next change of the membership, its peers on all nodes would wait for it.
+  std::optional<std::string> has_stuck_client{};  // the name of this node, unless it stops
   // Corosync may not start again. All but the last are known only of this node, but all nodes
   // should have the same file.
   bool is_configuration_unknown = false;
   bool reload_failed = false;
   bool may_reload_have_failed = false;  // only if this node stops
+  Shared<NextStart> next_start{};       // the same
   std::optional<Refusal> refusal{};
   std::optional<ListedTwice> listed_twice{};
   std::vector<std::string> outdated{};  // names of stopping nodes with an old totem.config_version

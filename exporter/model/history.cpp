@@ -95,7 +95,7 @@ void Replay::skip() {
 }
 
 void Replay::follow_clock(const RecordEntry& entry) {
-  const BootClock::News news = clock_.take(entry);
+  const BootClock::News& news = clock_news_ = clock_.take(entry);
   if (news.is_new_boot) {
     end_boot();
   }
@@ -185,7 +185,7 @@ void Replay::take_setup(const Setup& setup) {
   }
 }
 
-void Replay::take_reset(const Resets& resets, std::vector<Told> before) {
+void Replay::take_reset(const Resets& resets, Trouble::Account before) {
   if (resets_.newest) {
     incident_.back().reset = *resets_.newest;
   }
@@ -198,7 +198,9 @@ void Replay::take_reset(const Resets& resets, std::vector<Told> before) {
     incident_ = {{.reset = first}};  // the files about it are gone
   }
   if (resets_.newest) {
-    incident_.push_back({.number = in_a_row(resets_), .before = std::move(before)});
+    incident_.push_back({.number = in_a_row(resets_),
+                         .before = std::move(before.signs),
+                         .was_calm = before.was_calm});
   }
   if (incident_.size() > most_stories) {
     incident_.erase(incident_.begin() + 1);

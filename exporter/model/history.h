@@ -24,6 +24,7 @@ struct ResetStory {
   Reset reset{};
   std::uint64_t number = 1;    // within its incident
   std::vector<Told> before{};  // the last signs of trouble (trouble.h), oldest first
+  bool was_calm = false;       // for its last minute; false if that is unknown
 };
 
 struct History {
@@ -61,6 +62,8 @@ class Replay {
   [[nodiscard]] std::optional<ResetFound> reset_before(const std::string& boot,
                                                        SystemTime now) const;
 
+  // What the newest entry said about the times before it.
+  [[nodiscard]] const BootClock::News& clock_news() const { return clock_news_; }
   [[nodiscard]] const Resets& resets() const { return resets_; }
   // Whether the newest reset led to this boot.
   [[nodiscard]] bool follows_reset(const std::string& boot) const {
@@ -79,12 +82,13 @@ class Replay {
   [[nodiscard]] std::optional<Told> end_before(const RecordEntry& entry) const;
   void take_head(const Resets& resets);
   void take_setup(const Setup& setup);
-  void take_reset(const Resets& resets, std::vector<Told> before);
+  void take_reset(const Resets& resets, Trouble::Account before);
   void learn_name(NodeId id, const std::string& name);
   void end_boot();
   void begin_run();
 
   BootClock clock_;
+  BootClock::News clock_news_;
   std::optional<Last> last_;
   std::optional<SteadyTime> stopped_;  // the clean end of the newest run
   Resets resets_;

@@ -107,6 +107,9 @@ std::optional<ListedTwice> find_listed_twice(const std::vector<ListedNode>& node
 
 std::optional<ListedTwice> listed_twice(const View& view) {
   const RunningConfiguration* const running = view.running_configuration();
+  if (const NextStart* const next = view.next_start(); next != nullptr && next->is_parsed) {
+    return next->listed_twice ? next->listed_twice : shared_in_knet(view);
+  }
   if (running == nullptr || running->nodes.empty()) {
     return std::nullopt;
   }

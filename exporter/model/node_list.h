@@ -18,8 +18,8 @@ namespace corosync_exporter::model {
 // Compares each pair of entries, so its result is kept in RunningConfiguration.
 [[nodiscard]] std::optional<ListedTwice> find_listed_twice(const std::vector<ListedNode>& nodes);
 
-// That result, or else an address that knet has for two nodes, however the list spells it. Empty
-// if there is neither, and while the configuration is unknown.
+// That result for the file, or for what was loaded; or else an address that knet has for two nodes,
+// however the list spells it. Empty if there is neither, and while the configuration is unknown.
 [[nodiscard]] std::optional<ListedTwice> listed_twice(const View& view);
 
 // A clause that can follow "because", such as "the node list has the name node4 twice (ids 5 and

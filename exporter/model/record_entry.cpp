@@ -31,6 +31,14 @@ std::vector<Sample::Link> worst_links(const View& view) {
   return links;
 }
 
+bool has_link_down(const View& view) {
+  return std::ranges::any_of(view.reachability(), [](const auto& node) {
+    return std::ranges::any_of(node.second.links, [](const auto& link) {
+      return link.second.enabled && !link.second.connected;
+    });
+  });
+}
+
 bool is_busy(const ClusterState& state) {
   return std::ranges::any_of(state.sources,
                              [](const auto& source) { return source.second.interrupted; });
@@ -57,7 +65,7 @@ std::string_view name_of(QuorumState state) {
 Stamp stamp_of(const ClusterState& state, SteadyTime now) {
   Stamp stamp{.at = on_clock(state.clock, now)};
   const View view{state, now};
-  if (const auto unsettled = view.unsettled_for(now); unsettled >= std::chrono::seconds{1}) {
+  if (const auto unsettled = view.unsettled_for(now); unsettled >= recorded_as_unsettled_from) {
     stamp.unsettled_for = unsettled;
   }
   if (view.quorate() == false) {
@@ -67,6 +75,19 @@ Stamp stamp_of(const ClusterState& state, SteadyTime now) {
     stamp.quorum = QuorumState::held;
   }
   return stamp;
+}
+
+bool is_wrong(const ClusterState& state, SteadyTime now) {
+  const View view{state, now};
+  if (!view.is_up() || view.quorate() == false || view.is_unsettled()) {
+    return true;
+  }
+  const Votes* const votes = view.votes();
+  const auto is_missing = [&](const auto& node) { return view.is_missing(node.first); };
+  return (votes != nullptr && votes->present < votes->expected) || has_link_down(view) ||
+         (view.clients() != nullptr && !view.clients()->stuck.empty()) ||
+         std::ranges::any_of(view.redundant_rings(), &RedundantRing::faulty) ||
+         std::ranges::any_of(state.nodes.map(), is_missing) || is_busy(state);
 }
 
 Sample sample_of(const ClusterState& state, SteadyTime now) {
@@ -98,8 +119,7 @@ Setup updated(Setup setup, const ClusterState& state, SteadyTime now) {
   if (const auto self = state.nodes.find(*state.local_node); self != state.nodes.end()) {
     setup.node = short_name(self->second.name.value_or(setup.node));
   }
-  const auto configured = std::ranges::count_if(
-      state.nodes.map(), [](const auto& entry) { return entry.second.configured; });
+  const auto configured = listed_count(state.nodes.map());
   setup.nodes = configured > 0 ? std::optional<std::uint64_t>{configured} : std::nullopt;
   setup.names.clear();
   for (const auto& [id, node] : state.nodes) {

@@ -70,6 +70,9 @@ struct Sample {
       links{};  // at most Timeline::most_subjects: those that are down, then the slowest
   bool operator==(const Sample&) const = default;
 };
+// Samples have values while something is wrong, and for this long after a warning.
+[[nodiscard]] bool is_wrong(const ClusterState& state, SteadyTime now);
+inline constexpr std::chrono::seconds sampled_after_warning{60};
 [[nodiscard]] Sample sample_of(const ClusterState& state, SteadyTime now);
 
 // What the reader of a report needs to know about the node. Unknown texts are empty.

@@ -2,11 +2,11 @@
 #include "model/retransmits.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace corosync_exporter::model {
 
-std::optional<Retransmits::Burst> Retransmits::see(const Totem& totem, SteadyTime now,
-                                                   Duration pause) {
+std::optional<Retransmits::Burst> Retransmits::see(const Totem& totem, SteadyTime now) {
   const auto sent = totem.transmitted.find(TotemMessage::multicast);
   if (!totem.retransmits || sent == totem.transmitted.end()) {
     window_.reset();
@@ -20,15 +20,20 @@ std::optional<Retransmits::Burst> Retransmits::see(const Totem& totem, SteadyTim
   const Burst burst{.lasted = now - window_->begun,
                     .again = next.retransmits - window_->retransmits,
                     .fresh = next.sent - window_->sent};
-  if (window_->follows_burst && burst.lasted < pause) {
-    return std::nullopt;
-  }
   constexpr std::uint64_t hundred = 100;
   next.follows_burst = burst.again >= std::max(least, burst.fresh / hundred);
   if (next.follows_burst || burst.lasted >= window) {
     window_ = next;
   }
-  return next.follows_burst ? std::optional{burst} : std::nullopt;
+  if (next.follows_burst) {
+    untold_ = {untold_.lasted + burst.lasted, untold_.again + burst.again,
+               untold_.fresh + burst.fresh};
+  }
+  if (untold_.again == 0 || now < may_tell_from_) {
+    return std::nullopt;
+  }
+  may_tell_from_ = now + pause;
+  return std::exchange(untold_, {});
 }
 
 }  // namespace corosync_exporter::model

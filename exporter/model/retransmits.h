@@ -22,9 +22,12 @@ class Retransmits {
     Duration lasted{};
     std::uint64_t again = 0;
     std::uint64_t fresh = 0;
+    bool operator==(const Burst&) const = default;
   };
-  // After a burst, the next window lasts at least `pause`.
-  std::optional<Burst> see(const Totem& totem, SteadyTime now, Duration pause = {});
+  // Returns the bursts since the last result, at most once in `pause`, so that lasting loss is no
+  // flood.
+  static constexpr std::chrono::seconds pause{60};
+  std::optional<Burst> see(const Totem& totem, SteadyTime now);
 
   // From a burst until a whole window has passed without one.
   [[nodiscard]] bool are_many() const { return window_ && window_->follows_burst; }
@@ -40,6 +43,8 @@ class Retransmits {
     bool operator==(const Window&) const = default;
   };
   std::optional<Window> window_;
+  Burst untold_{};
+  SteadyTime may_tell_from_{};
 };
 
 }  // namespace corosync_exporter::model

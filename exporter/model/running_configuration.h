@@ -122,4 +122,10 @@ enum class DisabledOption {
 };
 [[nodiscard]] std::optional<DisabledOption> disabled_at_start(const QuorumOptions& options);
 
+// Totem's default: 1.2 times the token timeout, rounded down as in totemconfig.c.
+[[nodiscard]] constexpr std::chrono::milliseconds usual_consensus(std::chrono::milliseconds token) {
+  constexpr int fifth = 5;
+  return token + token / fifth;
+}
+
 }  // namespace corosync_exporter::model

@@ -33,13 +33,12 @@ void Settlement::see_activity(const RingActivity& activity, Duration token_timeo
   const bool was_cleared =
       before && (activity.tokens < before->tokens || activity.joins < before->joins);
   // Joins that led to a ring say nothing; whether that ring was announced shows in its id.
-  if (!before || was_cleared || activity.rings != before->rings) {
-    is_forming_ = false;
+  const bool has_formed = !before || was_cleared || activity.rings != before->rings;
+  is_forming_ = is_forming(is_forming_, before && activity.joins > before->joins, has_formed);
+  if (has_formed) {
     is_newest_ring_read_ = false;
     return;
   }
-  // Tokens also go round while a new ring recovers messages, so only a ring ends the forming.
-  is_forming_ = is_forming_ || activity.joins > before->joins;
   if (activity.tokens > before->tokens) {
     last_token_ = now;
   }

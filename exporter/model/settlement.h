@@ -23,6 +23,24 @@
 
 namespace corosync_exporter::model {
 
+// From when on an unsettled membership is worth a word. Each reader needs another limit:
+//
+// - The record, after a second: a reset may come at any time, and quorum must not count as held
+// then.
+// - The events about a sync, after two: a sync usually takes milliseconds.
+// - The page, after token, consensus and a quorum device's wait (View::is_overdue): only then is it
+//   no ordinary change.
+// - Prometheus does not know these timeouts. So rules and dashboards distrust a verdict after 15 s,
+//   and CorosyncSyncStuck fires after two minutes, which is more than any usual set-up needs.
+inline constexpr std::chrono::seconds recorded_as_unsettled_from{1};
+inline constexpr std::chrono::seconds slow_sync_from{2};
+
+// Totem forms a ring from its first join until it has one; tokens go round meanwhile, too. The
+// arguments tell what its counters have shown since the last reading.
+[[nodiscard]] constexpr bool is_forming(bool was_forming, bool has_joined, bool has_formed) {
+  return !has_formed && (was_forming || has_joined);
+}
+
 class Settlement {
  public:
   // Totem has formed this ring, whether or not corosync has announced it.
@@ -59,7 +77,7 @@ class Settlement {
 
   std::optional<RingActivity> activity_{};  // of the last reading
   SteadyTime last_token_{};                 // when tokens were last seen to arrive
-  bool is_forming_ = false;                 // totem has sent joins, and formed no ring since
+  bool is_forming_ = false;                 // see is_forming
   bool is_newest_ring_read_ = false;        // since the number of rings last changed
 };
 

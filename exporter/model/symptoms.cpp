@@ -62,6 +62,8 @@ std::vector<Change> Symptoms::observe(const Event& event, const ClusterState& be
     see_redundant_rings(read->redundant_rings, present);
   } else if (const auto* const totem = std::get_if<TotemRead>(&event)) {
     see_totem(totem->totem, present, now);
+  } else if (const auto* const seen = std::get_if<ClientsSeen>(&event)) {
+    see_clients(seen->clients, present);
   }
   return std::exchange(found_, {});
 }
@@ -164,8 +166,8 @@ void Symptoms::see_totem(const Totem& totem, const Present& before, SteadyTime n
     found_.push_back(
         {.kind = was_faulty ? ChangeKind::network_fault_over : ChangeKind::network_fault});
   }
-  see_clients(totem, before);
-  if (const auto burst = retransmits_.see(totem, now, retransmit_pause)) {
+  see_queues(totem, before);
+  if (const auto burst = Retransmits{before.retransmits}.see(totem, now)) {
     found_.push_back({.kind = ChangeKind::retransmits,
                       .lasted = burst->lasted,
                       .times = burst->again,
@@ -213,16 +215,29 @@ void Symptoms::see_pauses(const Totem& totem, const Totem& before) {
   }
 }
 
-void Symptoms::see_clients(const Totem& totem, const Present& before) {
+void Symptoms::see_clients(const Clients& clients, const Present& before) {
+  const auto earlier = before.clients ? before.clients->stuck : decltype(clients.stuck){};
+  const auto tell = [this](ChangeKind kind, const auto& stuck, const auto& except) {
+    for (const auto& [socket, client] : stuck) {
+      if (!except.contains(socket)) {
+        found_.push_back({.kind = kind, .client = {.service = client.service, .socket = socket}});
+      }
+    }
+  };
+  tell(ChangeKind::client_stuck_over, earlier, clients.stuck);
+  tell(ChangeKind::client_stuck, clients.stuck, earlier);
+}
+
+void Symptoms::see_queues(const Totem& totem, const Present& before) {
   const auto earlier = before.totem ? before.totem->queued : decltype(totem.queued){};
   for (const auto& [process, messages] : totem.queued) {
     if (!earlier.contains(process)) {
-      found_.push_back({.kind = ChangeKind::client_stuck, .process = process});
+      found_.push_back({.kind = ChangeKind::client_stuck, .client = {.process = process}});
     }
   }
   for (const auto& [process, messages] : earlier) {
     if (!totem.queued.contains(process)) {
-      found_.push_back({.kind = ChangeKind::client_stuck_over, .process = process});
+      found_.push_back({.kind = ChangeKind::client_stuck_over, .client = {.process = process}});
     }
   }
 }

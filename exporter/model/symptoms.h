@@ -26,9 +26,6 @@ namespace corosync_exporter::model {
 
 class Symptoms {
  public:
-  // After a burst, the next report covers at least this long, so that lasting loss is no flood.
-  static constexpr std::chrono::seconds retransmit_pause{60};
-
   // Call it with each event, and with the state before that event.
   [[nodiscard]] std::vector<Change> observe(const Event& event, const ClusterState& before,
                                             SteadyTime now);
@@ -54,7 +51,8 @@ class Symptoms {
   void see_totem(const Totem& totem, const Present& before, SteadyTime now);
   void see_pauses(const Totem& totem, const Totem& before);
   void see_token(const Totem& totem, const Totem& before, SteadyTime now);
-  void see_clients(const Totem& totem, const Present& before);
+  void see_queues(const Totem& totem, const Present& before);
+  void see_clients(const Clients& clients, const Present& before);
 
   std::vector<Change> found_;
   std::optional<SteadyTime> last_ring_;  // when corosync announced it
@@ -62,7 +60,6 @@ class Symptoms {
   Signs signs_;                          // since the first reading of totem in the ring before
   std::optional<Departure> departure_;
   std::map<LinkId, Unseen> unseen_;
-  Retransmits retransmits_;
 };
 
 }  // namespace corosync_exporter::model

@@ -29,29 +29,6 @@ bool may_end_trouble(const Change& change) {
   return weight_of(change) == Weight::good || change.kind == ChangeKind::reloaded;
 }
 
-bool is_end_of(const Change& end, const Change& trouble) {
-  using enum ChangeKind;
-  static constexpr auto ends = std::to_array<std::pair<ChangeKind, ChangeKind>>({
-      {answers_again, fell_silent},
-      {nodes_joined, nodes_left},
-      {nodes_joined, departure_observed},
-      {nodes_joined, token_lost},
-      {nodes_joined, consensus_timed_out},
-      {source_recovered, source_failed},
-      {links_up, links_down},
-      {mtu_rose, mtu_fell},
-      {device_votes, device_silent},
-      {membership_settled, membership_unsettled},
-      {membership_settled, sync_stuck},
-      {network_fault_over, network_fault},
-      {client_stuck_over, client_stuck},
-      {ring_recovered, ring_faulty},
-      {reloaded, reload_failed},
-  });
-  return std::ranges::find(ends, std::pair{end.kind, trouble.kind}) != ends.end() &&
-         end.source == trouble.source && end.ring == trouble.ring && end.process == trouble.process;
-}
-
 // Removes those of `gone` from `subjects`, and their names.
 template <class Subject>
 void remove_subjects(std::vector<Subject>& subjects, std::vector<std::string>& names,
@@ -66,15 +43,17 @@ void remove_subjects(std::vector<Subject>& subjects, std::vector<std::string>& n
 
 // What remains of `trouble` after `end`. A new connection has not seen what healed before it.
 std::optional<Told> rest_of(Told trouble, const Change& end) {
-  if (end.kind == ChangeKind::connected || end.kind == ChangeKind::quorum_regained) {
+  if (end.kind == ChangeKind::connected) {
     return std::nullopt;
   }
-  if (!is_end_of(end, trouble.change)) {
+  if (end.kind != end_of(trouble.change.kind)) {
     return trouble;
   }
   remove_subjects(trouble.change.nodes, trouble.names, end.nodes);
   remove_subjects(trouble.change.links, trouble.names, end.links);
-  return trouble.names.empty() ? std::nullopt : std::optional{std::move(trouble)};
+  const bool is_of_several = !end.nodes.empty() || !end.links.empty();
+  const bool is_over = is_of_several ? trouble.names.empty() : has_subject_of(end, trouble.change);
+  return is_over ? std::nullopt : std::optional{std::move(trouble)};
 }
 
 std::vector<Told> rest_of(const std::vector<Told>& troubles, const Change& end) {
@@ -96,9 +75,7 @@ void Trouble::take(const Happened& happened) {
   }
   // A link that flaps must not displace all else.
   std::erase_if(newest_, [&](const Told& old) {
-    return old.change.kind == change.kind && old.change.nodes == change.nodes &&
-           old.change.links == change.links && old.change.source == change.source &&
-           old.change.ring == change.ring;
+    return old.change.kind == change.kind && has_subject_of(old.change, change);
   });
   newest_.push_back(happened.told);
   if (newest_.size() > most_remembered) {
@@ -112,22 +89,38 @@ void Trouble::move(Duration step) {
   }
 }
 
-std::vector<Told> Trouble::before(SteadyTime end) const {
+Trouble::Account Trouble::before(SteadyTime end) const {
+  std::vector<Told> shown = open_within(just_before, end);
+  if (std::ranges::none_of(shown, [&](const Told& told) { return end - told.at <= calm; })) {
+    return {.signs = open_within(std::nullopt, end), .was_calm = true};
+  }
+  return {.signs = std::move(shown)};
+}
+
+std::vector<Told> Trouble::open_within(std::optional<Duration> time, SteadyTime end) const {
+  const auto age_of = [&](const Told& told) { return std::chrono::abs(end - told.at); };
   std::vector<Told> shown;
   for (const Told& told : newest_) {
-    const Duration age = std::chrono::abs(end - told.at);
-    if (age > shortly_before) {
-      continue;
-    }
     const auto is_ended = [&](const Told& old) {
       return is_trouble(old.change) && rest_of(old, told.change) != old;
     };
-    if (!is_trouble(told.change) && age > just_before) {
+    if (!is_trouble(told.change) && age_of(told) > time) {
       shown = rest_of(shown, told.change);
     } else if (is_trouble(told.change) || std::ranges::any_of(shown, is_ended)) {
       shown.push_back(told);
     }
   }
+  // A stuck client does its harm at the next change of the membership, however late that comes.
+  std::erase_if(shown, [&](const Told& told) {
+    return age_of(told) > shortly_before && told.change.kind != ChangeKind::client_stuck;
+  });
+  // What is over at once, such as a pause, may still explain a trouble that followed it.
+  std::erase_if(shown, [&, all = shown](const Told& told) {
+    const auto follows = [&](const Told& other) {
+      return time && end_of(other.change.kind) && other.at >= told.at && other.at - told.at <= calm;
+    };
+    return !end_of(told.change.kind) && age_of(told) > time && std::ranges::none_of(all, follows);
+  });
   shown.erase(shown.begin(),
               shown.end() - static_cast<std::ptrdiff_t>(std::min(shown.size(), most_shown)));
   return shown;

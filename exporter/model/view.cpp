@@ -76,7 +76,30 @@ const RunningConfiguration* View::running_configuration() const {
   return known_.configuration && state_.present->running ? &*state_.present->running : nullptr;
 }
 
+const NextStart* View::next_start() const {
+  return known_.configuration && state_.present->next_start ? &*state_.present->next_start
+                                                            : nullptr;
+}
+
+std::optional<std::uint64_t> View::newer_version_than(NodeId id) const {
+  const auto version_of = [&](NodeId node) {
+    const auto known = state_.nodes.find(node);
+    return known != state_.nodes.end() ? known->second.version.value_or(0) : 0;
+  };
+  if (!known_.configuration || version_of(id) == 0) {
+    return std::nullopt;
+  }
+  std::uint64_t highest = 0;
+  for (const NodeId member : membership()->members) {
+    highest = std::max(highest, version_of(member));
+  }
+  return version_of(id) < highest ? std::optional{highest} : std::nullopt;
+}
+
 std::optional<Refusal> View::refusal_at_start() const {
+  if (const NextStart* const next = next_start(); next != nullptr && next->is_parsed) {
+    return next->quorum ? model::refusal_at_start(*next->quorum) : std::nullopt;
+  }
   const RunningConfiguration* const running = running_configuration();
   return has_provider() && running != nullptr && running->quorum
              ? model::refusal_at_start(*running->quorum)
@@ -187,6 +210,10 @@ const RedundantRings& View::redundant_rings() const {
 
 const Totem* View::totem() const {
   return known_.configuration && state_.present->totem ? &*state_.present->totem : nullptr;
+}
+
+const Clients* View::clients() const {
+  return known_.clients && state_.present->clients ? &*state_.present->clients : nullptr;
 }
 
 std::int64_t margin_of(const Votes& votes) { return std::int64_t{votes.present} - votes.required; }

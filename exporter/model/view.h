@@ -18,7 +18,8 @@ class View {
  public:
   View(const ClusterState& state, SteadyTime now) : View{state, known_at(state, now)} {}
   // `known` may come from an earlier time if it is still the same.
-  View(const ClusterState& state, Known known) : state_{state}, known_{known} {}
+  View(const ClusterState& state, Known known)
+      : state_{state}, known_{known}, listed_{listed_count(state.nodes.map())} {}
 
   [[nodiscard]] const ClusterState& state() const { return state_; }
 
@@ -31,6 +32,16 @@ class View {
   [[nodiscard]] const Membership* membership() const;
   // Whether the node is a member of the current ring.
   [[nodiscard]] std::optional<bool> member(NodeId id) const;
+
+  // It should be a member and is not. Without a node list, each node should that ever was one.
+  [[nodiscard]] bool is_missing(NodeId id) const {
+    return member(id) == false && (listed_ == 0 || state_.nodes.at(id).configured);
+  }
+  // It is a member, and the node list lacks it.
+  [[nodiscard]] bool is_unlisted(NodeId id) const {
+    return member(id) == true && listed_ != 0 && !state_.nodes.at(id).configured;
+  }
+  [[nodiscard]] std::size_t listed() const { return listed_; }
 
   // ---- Whether these still hold (settlement.h) ----
   // Both are false while that is unknown.
@@ -51,8 +62,12 @@ class View {
   // Also null if none is configured.
   [[nodiscard]] const DeviceConfiguration* configured_device() const;
   [[nodiscard]] const RunningConfiguration* running_configuration() const;
-  // Why corosync will refuse the running configuration at its next start. Also empty if it won't.
+  [[nodiscard]] const NextStart* next_start() const;
+  // Why votequorum will refuse the file, or else what was loaded. Also empty if it won't.
   [[nodiscard]] std::optional<Refusal> refusal_at_start() const;
+  // Whether the node last announced a lower config_version than a member. Corosync then exits when
+  // it joins, unless it has none (exec/cmap.c). Returns the highest one.
+  [[nodiscard]] std::optional<std::uint64_t> newer_version_than(NodeId id) const;
   [[nodiscard]] const Votes* votes() const;
   // Whether they were read before the last change of quorum or membership.
   [[nodiscard]] bool are_votes_outdated() const;
@@ -76,10 +91,12 @@ class View {
   // Only corosync 2 has them.
   [[nodiscard]] const RedundantRings& redundant_rings() const;
   [[nodiscard]] const Totem* totem() const;
+  [[nodiscard]] const Clients* clients() const;
 
  private:
   const ClusterState& state_;
   const Known known_;
+  const std::size_t listed_;
 };
 
 // Present minus required votes: the number of votes to spare.

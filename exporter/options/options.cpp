@@ -23,6 +23,8 @@ using std::chrono::milliseconds;
 
 constexpr const char* poll_interval_flag = "--corosync.poll-interval";
 constexpr const char* stale_after_flag = "--corosync.stale-after";
+constexpr std::string_view config_file_flag = "--corosync.config-file";
+constexpr const char* no_config_file = "--corosync.config-file=\n";  // CLI11 takes no empty value
 constexpr milliseconds shortest_poll{100};
 constexpr std::chrono::seconds watchdog_of_proxmox_ve{60};
 constexpr milliseconds longest = std::chrono::days{365};
@@ -273,11 +275,23 @@ void describe(CLI::App& app, Options& options) {
   add_switch(app, "collector.links", "Metrics of the links to the other nodes. Default: on",
              options.links);
   add_switch(app, "collector.totem", "Metrics of the totem protocol. Default: on", options.totem);
+  add_switch(app, "collector.client-queues",
+             "Once a client is stuck, list corosync's keys about its clients, to name it and to "
+             "count its messages. Default: on",
+             options.client_queues);
   add_switch(app, "collector.process", "Metrics of the exporter's own process. Default: on",
              options.process);
   add(app, poll_interval_flag, "DURATION",
-      "How often to read values that corosync does not announce. Default: 5s",
-      [&](const auto& value) { options.poll_interval = parse_poll_interval(value); });
+      "How often to read values that corosync does not announce. Default: 5s, and 15s for counters "
+      "that only the metrics show",
+      [&](const auto& value) {
+        options.poll_interval = parse_poll_interval(value);
+        options.is_poll_interval_given = true;
+      });
+  add(app, std::string{config_file_flag}, "FILE",
+      "File with which corosync starts, to compare it with what is in force; empty for none. "
+      "Default: the one that corosync's service names, or else /etc/corosync/corosync.conf",
+      [&](const auto& value) { options.config_file = value == "\n" ? "" : value; });
   add(app, stale_after_flag, "DURATION",
       "If corosync sends nothing for this long, its state counts as unknown. At least twice the "
       "poll interval. Default: 15s",
@@ -319,6 +333,20 @@ void describe(CLI::App& app, Options& options) {
   app.footer("A DURATION has the same format as in Prometheus: 500ms, 5s, 1m30s.");
 }
 
+// The one flag whose value may be empty.
+std::vector<const char*> with_empty_config_file(std::span<const char* const> given) {
+  std::vector<const char*> arguments;
+  for (const std::string_view argument : given) {
+    if (argument.empty() && !arguments.empty() && arguments.back() == config_file_flag) {
+      arguments.back() = no_config_file;
+    } else {
+      arguments.push_back(argument == std::string{config_file_flag} + "=" ? no_config_file
+                                                                          : argument.data());
+    }
+  }
+  return arguments;
+}
+
 // CLI11 would take them for something else: an empty argument for none, and after a flag that ends
 // in an equals sign, the next argument for its value. A script whose variable is empty must not get
 // the answer to another question.
@@ -347,7 +375,8 @@ std::optional<std::filesystem::path> storage_directory(const Options& options,
 
 std::variant<Options, Information> parse(int argc, const char* const* argv,
                                          Distribution distribution) {
-  refuse_empty_values({argv, static_cast<std::size_t>(argc)});
+  const auto arguments = with_empty_config_file({argv, static_cast<std::size_t>(argc)});
+  refuse_empty_values(arguments);
   Options options;
   if (distribution == Distribution::proxmox_ve) {
     options.check_policy.watchdog_timeout = watchdog_of_proxmox_ve;
@@ -356,7 +385,7 @@ std::variant<Options, Information> parse(int argc, const char* const* argv,
   CLI::App app{"Prometheus exporter for Corosync's quorum.", "corosync-exporter"};
   describe(app, options);
   try {
-    app.parse(argc, argv);
+    app.parse(static_cast<int>(arguments.size()), arguments.data());
   } catch (const CLI::CallForHelp&) {
     return Information{app.help()};
   } catch (const CLI::CallForVersion& version_text) {

@@ -25,9 +25,12 @@ struct Options {
   std::optional<std::filesystem::path> web_config_file{};
   bool links = true;
   bool totem = true;
+  bool client_queues = true;
   bool process = true;
   std::chrono::milliseconds poll_interval = std::chrono::seconds{5};
   std::chrono::milliseconds stale_after = std::chrono::seconds{15};
+  bool is_poll_interval_given = false;
+  std::optional<std::string> config_file{};             // of corosync; an empty text: none
   std::optional<std::filesystem::path> storage_path{};  // as given; see storage_directory
   checks::Policy check_policy{};
   LogLevel log_level = LogLevel::info;

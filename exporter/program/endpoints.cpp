@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "program/endpoints.h"
 
+#include <sys/random.h>
+
 #include <chrono>
-#include <random>
 #include <stdexcept>
 #include <string_view>
+#include <system_error>
 #include <thread>
 #include <utility>
 
@@ -160,12 +162,13 @@ web::Response report(const EndpointData& data) {
 // Cannot be guessed, and is different each time.
 std::string fresh_nonce() {
   constexpr std::string_view digits = "0123456789abcdef";
-  constexpr int length = 32;
-  std::random_device random;
-  std::uniform_int_distribution<std::size_t> digit{0, digits.size() - 1};
-  std::string nonce;
-  for (int i = 0; i < length; ++i) {
-    nonce += digits[digit(random)];
+  constexpr std::size_t length = 32;
+  std::string nonce(length, '\0');
+  if (getrandom(nonce.data(), length, 0) != static_cast<ssize_t>(length)) {
+    throw std::system_error{errno, std::generic_category(), "getrandom"};
+  }
+  for (char& digit : nonce) {
+    digit = digits[static_cast<unsigned char>(digit) % digits.size()];
   }
   return nonce;
 }

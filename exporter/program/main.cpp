@@ -64,11 +64,17 @@ Distribution distribution() {
 }
 
 watch::Timing timing(const Options& options) {
-  return {.poll_interval = options.poll_interval, .stale_after = options.stale_after};
+  return {.poll_interval = options.poll_interval,
+          .stale_after = options.stale_after,
+          .has_slow_pace = !options.is_poll_interval_given};
 }
 
 watch::Groups groups(const Options& options) {
-  return {.links = options.links, .totem = options.totem};
+  return {.links = options.links,
+          .totem = options.totem,
+          .client_queues = options.client_queues,
+          .machine = true,
+          .config_file = options.config_file};
 }
 
 constexpr std::array stop_signals{SIGTERM, SIGINT};
@@ -258,12 +264,13 @@ int look_once(const Options& options, const Logger& log, Then then) {
   model::ClusterState state;
   EventLoop loop;
   stop_on_signals(loop);
-  watch::Watcher watcher{loop, timing(options), groups(options), log, [&](model::Snapshot fresh) {
-                           state = std::move(fresh.state);
-                           if (watcher.is_settled() && !watcher.seeks_proof()) {
-                             loop.stop();
-                           }
-                         }};
+  watch::Watcher watcher{
+      loop, timing(options), groups(options), log, [&](model::Snapshot fresh) {
+        state = std::move(fresh.state);
+        if (watcher.is_settled() && !watcher.seeks_proof() && !watcher.awaits_file()) {
+          loop.stop();
+        }
+      }};
   Timer limit{loop, [&] {
                 log.warn("corosync does not answer");
                 loop.stop();

@@ -127,75 +127,6 @@ std::optional<std::pair<std::uint32_t, std::uint32_t>> read_step(const Fields& l
                 : std::nullopt;
 }
 
-// Whether the change has what changes.h lists for its kind.
-bool is_whole(const Change& change) {
-  using enum ChangeKind;
-  switch (change.kind) {
-    case connection_failed:
-    case disconnected:
-      return change.failure.has_value();
-    case source_failed:
-      return change.source && change.failure;
-    case source_recovered:
-      return change.source.has_value();
-    case nodes_left:
-    case nodes_joined:
-    case nodes_added:
-    case nodes_removed:
-    case device_votes:
-    case device_silent:
-      return !change.nodes.empty();
-    case departure_observed:
-      return !change.nodes.empty() && change.signs;
-    case links_down:
-    case links_up:
-      return !change.links.empty();
-    case links_flapped:
-      return !change.links.empty() && change.times;
-    case mtu_fell:
-    case mtu_rose:
-      return !change.links.empty() && change.mtu_bytes;
-    case ring_faulty:
-    case ring_recovered:
-      return change.ring.has_value();
-    case client_stuck:
-    case client_stuck_over:
-      return !change.process.empty();
-    case expected_votes:
-      return change.votes.has_value();
-    case quorum_regained:
-    case clock_put_forward:
-    case clock_put_back:
-    case slow_sync:
-    case sync_stuck:
-    case membership_unsettled:
-    case membership_settled:
-      return change.lasted.has_value();
-    case token_lost:
-    case consensus_timed_out:
-    case entries_dropped:
-      return change.times.has_value();
-    case scheduling_pause:
-      return change.times && change.lasted;
-    case retransmits:
-      return change.times && change.sent && change.lasted;
-    case connected:
-    case fell_silent:
-    case answers_again:
-    case quorum_lost:
-    case reloaded:
-    case reload_failed:
-    case network_fault:
-    case network_fault_over:
-    case exporter_started:
-    case exporter_stopped:
-    case exporter_killed:
-    case host_reset:
-      return true;
-  }
-  return false;
-}
-
 Happened read_change(const Fields& line, ChangeKind kind, SystemTime at) {
   Told told{.at = on_record_clock(at),
             .change = {.kind = kind,
@@ -205,7 +136,9 @@ Happened read_change(const Fields& line, ChangeKind kind, SystemTime at) {
                        .times = line.number("times"),
                        .sent = line.number("sent"),
                        .ring = line.number<std::uint32_t>("ring"),
-                       .process = line.text("process")},
+                       .client = {.process = line.text("process"),
+                                  .service = line.text("service"),
+                                  .socket = line.number<std::uint32_t>("socket").value_or(0)}},
             .more = line.number<std::uint32_t>("more").value_or(0)};
   Change& change = told.change;
   for (const Fields& node : line.list("nodes")) {
@@ -217,7 +150,7 @@ Happened read_change(const Fields& line, ChangeKind kind, SystemTime at) {
     told.names.push_back(link.text("name"));
   }
   if (const std::string source = line.text("source"); !source.empty()) {
-    change.source = named_in(std::array{Source::votequorum, Source::cmap, Source::cfg}, source);
+    change.source = named_in(all_sources, source);
   }
   if (std::string call = line.text("call"); !call.empty()) {
     change.failure = Failure{

@@ -70,7 +70,11 @@ void put_facts(Line& line, const Happened& happened) {
   put(line, "times", change.times);
   put(line, "sent", change.sent);
   put(line, "ring", change.ring);
-  put(line, "process", change.process);
+  put(line, "process", change.client.process);
+  if (!change.client.service.empty()) {
+    line["service"] = change.client.service;
+    line["socket"] = change.client.socket;
+  }
   if (change.votes) {
     line["from_votes"] = change.votes->first;
     line["to_votes"] = change.votes->second;

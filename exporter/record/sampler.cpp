@@ -9,34 +9,6 @@ namespace corosync_exporter::record {
 
 using namespace model;
 
-namespace {
-
-bool has_link_down(const View& view) {
-  return std::ranges::any_of(view.reachability(), [](const auto& node) {
-    return std::ranges::any_of(node.second.links, [](const auto& link) {
-      return link.second.enabled && !link.second.connected;
-    });
-  });
-}
-
-bool is_wrong(const ClusterState& state, SteadyTime now) {
-  const View view{state, now};
-  if (!view.is_up() || view.quorate() == false || view.is_unsettled()) {
-    return true;
-  }
-  const Votes* const votes = view.votes();
-  const auto is_missing = [&](const auto& node) {
-    return node.second.configured && !view.member(node.first).value_or(true);
-  };
-  const auto is_busy = [](const auto& source) { return source.second.interrupted; };
-  return (votes != nullptr && votes->present < votes->expected) || has_link_down(view) ||
-         std::ranges::any_of(view.redundant_rings(), &RedundantRing::faulty) ||
-         std::ranges::any_of(state.nodes.map(), is_missing) ||
-         std::ranges::any_of(state.sources, is_busy);
-}
-
-}  // namespace
-
 void Sampler::follow(const ClusterState& state, std::span<const RecordEntry> news, SteadyTime now) {
   const bool warns = std::ranges::any_of(news, [](const RecordEntry& entry) {
     const Change* const change = change_in(entry);

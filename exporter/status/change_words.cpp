@@ -65,10 +65,14 @@ std::string lasted(const Change& change, bool often) {
   return duration_text(change.lasted.value_or(Duration::zero())) + (often ? " in total" : "");
 }
 
-// " 3 times", or nothing for one time.
-std::string how_often(const Change& change) {
-  const std::uint64_t times = change.times.value_or(1);
-  return times == 1 ? "" : " " + std::to_string(times) + " times";
+// " 3 times", or nothing if the sentence says as much. `count`: of the changes that it combines.
+std::string how_often(const Change& change, std::uint64_t count) {
+  const std::uint64_t times = change.times.value_or(count);
+  if (times == count) {
+    return "";
+  }
+  return count > 1 ? " (" + std::to_string(times) + " in total)"
+                   : " " + std::to_string(times) + " times";
 }
 
 // "its links went down and the token was lost". Empty if there was no sign.
@@ -99,7 +103,8 @@ std::string with_detail(const std::string& words, const Failure& failure) {
          (failure.detail.empty() ? "" : ", " + failure.detail) + ")";
 }
 
-std::string phrase(const Told& told, std::optional<Duration> loss_so_far, bool often) {
+std::string phrase(const Told& told, std::optional<Duration> loss_so_far, std::uint64_t count) {
+  const bool often = count > 1;
   const Change& change = told.change;
   switch (change.kind) {
     case ChangeKind::connected:
@@ -154,9 +159,9 @@ std::string phrase(const Told& told, std::optional<Duration> loss_so_far, bool o
     case ChangeKind::clock_put_back:
       return "the system clock was set back by " + lasted(change, often);
     case ChangeKind::token_lost:
-      return "token lost" + how_often(change);
+      return "token lost" + how_often(change, count);
     case ChangeKind::consensus_timed_out:
-      return "consensus timed out" + how_often(change);
+      return "consensus timed out" + how_often(change, count);
     case ChangeKind::departure_observed: {
       const std::string seen = signs(told);
       return "before " + nodes(told) + " left, " +
@@ -164,10 +169,11 @@ std::string phrase(const Told& told, std::optional<Duration> loss_so_far, bool o
     }
     case ChangeKind::scheduling_pause:
       return "corosync got no CPU time for " + lasted(change, often || change.times > 1U) +
-             (change.times > 1U ? ", in " + counted(*change.times, "pause") : "");
+             (change.times > count ? ", in " + counted(*change.times, "pause") : "");
     case ChangeKind::links_flapped:
       return links(told) + " went down and up again" +
-             (change.times > told.names.size() + told.more ? how_often(change) : "");
+             (change.times > (told.names.size() + told.more) * count ? how_often(change, count)
+                                                                     : "");
     case ChangeKind::retransmits:
       return "this node sent " + counted(*change.times, "message") + " again, and " +
              counted(*change.sent, "new one") + ", within " + lasted(change, often) +
@@ -187,9 +193,14 @@ std::string phrase(const Told& told, std::optional<Duration> loss_so_far, bool o
     case ChangeKind::network_fault_over:
       return "corosync no longer suspects the network";
     case ChangeKind::client_stuck:
-      return "corosync holds messages in its memory that " + change.process + " does not read";
+      return change.client.process.empty()
+                 ? in_words(change.client) + " has stopped reading its messages"
+                 : "corosync holds messages in its memory that " + change.client.process +
+                       " does not read";
     case ChangeKind::client_stuck_over:
-      return "corosync holds no more messages for " + change.process;
+      return change.client.process.empty()
+                 ? in_words(change.client) + " reads its messages again, or has gone"
+                 : "corosync holds no more messages for " + change.client.process;
     case ChangeKind::ring_faulty:
       return "redundant ring " + std::to_string(*change.ring) + " became faulty";
     case ChangeKind::ring_recovered:
@@ -247,7 +258,7 @@ const Told& headline(const TimelineEntry& entry) {
 
 Weight weight_of(const TimelineEntry& entry) { return weight_of(headline(entry)); }
 
-std::string in_words(const Told& told) { return phrase(told, std::nullopt, false); }
+std::string in_words(const Told& told) { return phrase(told, std::nullopt, 1); }
 
 std::string sentence(const TimelineEntry& entry, std::optional<Duration> loss_so_far) {
   const Told& first = headline(entry);
@@ -259,7 +270,7 @@ std::string sentence(const TimelineEntry& entry, std::optional<Duration> loss_so
   const Told* const departure = departure_in(entry);
   const auto words = [&](const Told& told) {
     const bool has_signs = departure != nullptr && told.change.kind == ChangeKind::nodes_left;
-    return phrase(told, loss_so_far, often) + (has_signs ? how_they_left(*departure) : "");
+    return phrase(told, loss_so_far, entry.count) + (has_signs ? how_they_left(*departure) : "");
   };
   std::string text = words(first);
   for (const Told& told : entry.told) {

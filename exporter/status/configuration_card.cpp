@@ -48,6 +48,11 @@ Html configuration_card(const std::optional<checks::Review>& review) {
   } else if (review->findings.empty()) {
     html << "<p class='nothing'>The checks have found nothing.</p>";
   }
+  if (!review->not_compared.empty()) {
+    html << "<p class='more'>"
+         << (review->file.empty() ? std::string{"corosync.conf"} : review->file)
+         << " was not compared with what is in force: " << review->not_compared << ".</p>";
+  }
   if (!review->policy.ignored.empty()) {
     html << "<p class='more'>Not checked: "
          << fmt::format("{}", fmt::join(review->policy.ignored, ", ")) << "</p>";

@@ -17,6 +17,12 @@ Json configuration_json(const checks::Review& review) {
   Json object{{"findings", list(review.findings, finding_object)},
               {"complete", review.is_complete},
               {"ignored_checks", review.policy.ignored}};
+  if (!review.file.empty()) {
+    object["file"] = review.file;
+  }
+  if (!review.not_compared.empty()) {
+    object["not_compared"] = review.not_compared;
+  }
   if (const auto& timeout = review.policy.watchdog_timeout) {
     object["watchdog_timeout_seconds"] = in_seconds(*timeout);
   }

@@ -45,7 +45,7 @@ std::string reason_for(const model::Foretold& foretold) {
     case Cause::busy:
       return "corosync is busy or hangs, so its membership may be old";
     case Cause::no_proof:
-      return against + ", but there is no recent proof that corosync's ring works";
+      return against + ", but there is no recent proof that the membership works";
     case Cause::unreachable:
       return against + ", but another member is not reachable and may be gone";
     case Cause::unknown_member:
@@ -77,43 +77,69 @@ std::string in_words(const model::Foretold& foretold) {
   return answer + ": " + reason_for(foretold);
 }
 
-std::vector<std::string> in_words(const model::Concerns& concerns) {
-  std::vector<std::string> texts;
+std::vector<Note> notes_of(const model::Concerns& concerns) {
+  std::vector<Note> notes;
+  const auto add = [&](std::string_view code, std::string text) {
+    notes.push_back({.code = code, .text = std::move(text)});
+  };
   if (concerns.membership_age) {
-    texts.push_back("the membership changed " + age_text(*concerns.membership_age) + " ago");
+    add("membership_young",
+        "the membership changed " + age_text(*concerns.membership_age) + " ago");
   }
   if (const std::size_t count = concerns.on_last_link.size(); count != 0) {
-    texts.push_back((count == 1 ? "only one link to " : "only one link each to ") +
-                    listed(concerns.on_last_link, count) + " is up");
+    add("last_link", (count == 1 ? "only one link to " : "only one link each to ") +
+                         listed(concerns.on_last_link, count) + " is up");
   }
   if (concerns.has_faulty_ring) {
-    texts.emplace_back("one of the redundant rings is faulty");
+    add("ring_faulty", "one of the redundant rings is faulty");
   }
   if (concerns.are_links_unknown) {
-    texts.emplace_back("it is not known whether all links are up");
+    add("links_unknown", "it is not known whether all links are up");
+  }
+  if (concerns.has_stuck_client) {
+    add("client_stuck", "a client of corosync on " + *concerns.has_stuck_client +
+                            " does not read its messages, so its peers may hang after the stop");
   }
   const std::string warning = "the node may not come back: ";
   if (concerns.is_configuration_unknown) {
-    texts.push_back(warning + "the configuration of the answering node could not be read");
+    add("configuration_unknown",
+        warning + "the configuration of the answering node could not be read");
   }
   if (concerns.reload_failed) {
-    texts.push_back(warning + "the last reload of corosync.conf failed on the answering node");
+    add("reload_failed", warning + "the last reload of corosync.conf failed on the answering node");
   }
-  if (concerns.may_reload_have_failed) {  // deploy/may-stop knows these words
-    texts.emplace_back(
+  if (concerns.may_reload_have_failed) {  // released versions of deploy/may-stop know these words
+    add("reload_unknown",
         "it is not known whether the last reload of corosync.conf failed; --local as root checks "
         "the file");
   }
   if (concerns.listed_twice) {
-    texts.push_back(warning + reason_of(*concerns.listed_twice));
+    add("node_listed_twice", warning + reason_of(*concerns.listed_twice));
   }
-  if (concerns.refusal) {
-    texts.push_back(warning + "corosync will not start with this configuration, because " +
-                    std::string{reason_of(*concerns.refusal)});
+  const auto& next = concerns.next_start;
+  if (next && next->error) {
+    add("will_not_start", warning + "corosync will not start: " + error_of(*next));
+  } else if (concerns.refusal) {
+    add("will_not_start", warning + "corosync will not start with this configuration, because " +
+                              std::string{reason_of(*concerns.refusal)});
+  }
+  if (next && !next->changes.empty()) {
+    add("restart_changes", warning + "a restart changes " + changes_of(*next));
+  }
+  if (next && next->is_pending) {
+    add("file_pending", "corosync.conf is not compared, because " + next->not_compared);
   }
   if (const std::size_t count = concerns.outdated.size(); count != 0) {
-    texts.push_back(warning + "config_version is lower on " + listed(concerns.outdated, count) +
-                    " than on another member");
+    add("config_outdated", warning + "config_version is lower on " +
+                               listed(concerns.outdated, count) + " than on another member");
+  }
+  return notes;
+}
+
+std::vector<std::string> in_words(const model::Concerns& concerns) {
+  std::vector<std::string> texts;
+  for (Note& note : notes_of(concerns)) {
+    texts.push_back(std::move(note.text));
   }
   return texts;
 }

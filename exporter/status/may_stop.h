@@ -19,4 +19,10 @@ namespace corosync_exporter::status {
 // A stable name, such as "votes".
 [[nodiscard]] std::string_view name_of(model::Cause cause);
 
+struct Note {
+  std::string_view code;  // stable
+  std::string text;
+};
+[[nodiscard]] std::vector<Note> notes_of(const model::Concerns& concerns);
+
 }  // namespace corosync_exporter::status

@@ -44,8 +44,12 @@ Json outlook_object(const model::Foretold& foretold) {
 
 Json answer_object(const model::Answer& answer, const model::View& view) {
   Json object = outlook_object(answer.foretold);
-  if (const auto notes = in_words(answer.concerns); !notes.empty()) {
-    object["notes"] = notes;
+  for (const Note& note : notes_of(answer.concerns)) {
+    object["notes"].push_back(note.text);
+    object["note_codes"].push_back(note.code);
+  }
+  if (const auto& next = answer.concerns.next_start) {
+    object["config_file"] = next->file;
   }
   const model::Membership* const membership = view.membership();
   const auto& cluster = view.state().info;

@@ -147,13 +147,16 @@ bool is_forced(const Status& status) {
 Html membership(const Status& status) {
   constexpr std::size_t most = 8;
   std::vector<std::string> names;
+  Html outdated;
   std::size_t missing = 0;
-  std::size_t configured = 0;
+  const std::size_t configured = status.listed;
   for (const NodeView& node : status.nodes) {
-    configured += node.configured ? 1 : 0;
     missing += node.missing ? 1 : 0;
     if (node.missing && names.size() < most) {
       names.push_back(unique_name(status, node));
+      if (!node.outdated.empty()) {
+        outdated << "<p>" << node.outdated << ".</p>";
+      }
     }
   }
   Html html;
@@ -164,7 +167,7 @@ Html membership(const Status& status) {
   }
   if (missing != 0) {
     html << "<p class='absent'>" << icon("critical") << "<span>" << listed(names, missing)
-         << (missing == 1 ? " is" : " are") << " missing</span></p>";
+         << (missing == 1 ? " is" : " are") << " missing</span></p>" << outdated;
     // The alert for a node without quorum links to this page. If only this node is cut off, the
     // others work.
     if (status.verdict == Standing::quorate && status.votes && status.votes->votes.two_node) {
@@ -202,13 +205,13 @@ Html doubt(const Status& status) {
   } else if (status.unsettled_for) {
     html << "<p class='reason'>A new membership is forming.</p>";
   } else if (may_be_old(status)) {
-    html << "<p class='reason'>There is no recent proof that corosync's ring works.</p>";
+    html << "<p class='reason'>There is no recent proof that the membership works.</p>";
   }
   return html;
 }
 
-// The alert for the verdict, or else for missing nodes.
-std::string_view alert_for_verdict(const Status& status) {
+// The runbook's section for the headline, or else for missing nodes.
+std::string_view section_for_verdict(const Status& status) {
   if (status.is_overdue) {
     return "CorosyncSyncStuck";
   }
@@ -218,6 +221,9 @@ std::string_view alert_for_verdict(const Status& status) {
   if (!status.up) {
     const bool blocked = status.failure && why_blocked(*status.failure);
     return blocked ? "CorosyncReadingFails" : status.silent ? "CorosyncHung" : "CorosyncDown";
+  }
+  if (status.verdict == Standing::unknown || !status.is_settled) {
+    return "Headlines";
   }
   return std::ranges::any_of(status.nodes, &NodeView::missing) ? "CorosyncMemberMissing" : "";
 }
@@ -245,8 +251,8 @@ Html verdict(const Status& status) {
     html << "<p>Its last known state was: " << (*status.last_verdict ? "quorate" : "not quorate")
          << ".</p>";
   }
-  if (const auto alert = alert_for_verdict(status); !alert.empty()) {
-    html << "<p>" << what_to_do(alert) << "</p>";
+  if (const auto section = section_for_verdict(status); !section.empty()) {
+    html << "<p>" << what_to_do(section) << "</p>";
   }
   html << "</div></section>";
   return html;
@@ -451,11 +457,6 @@ Html warnings(const Status& status) {
 
 // ---- Nodes -------------------------------------------------------------------------------------
 
-// Otherwise, corosync.conf has none, or it was not read yet.
-bool has_node_list(const Status& status) {
-  return std::ranges::any_of(status.nodes, &NodeView::configured);
-}
-
 Html state_of(const NodeView& node, const Status& status) {
   if (!node.member) {
     return Html{} << "<span class='state'>" << icon("unknown") << "unknown</span>";
@@ -605,7 +606,7 @@ Html nodes(const Status& status) {
   }
   if (status.members && !status.is_overdue) {
     html << "<p class='summary'>" << counted(*status.members, "member");
-    if (has_node_list(status)) {
+    if (status.listed != 0) {
       html << ", " << std::ranges::count_if(status.nodes, &NodeView::configured) << " configured";
     }
     html << "</p>";

@@ -108,6 +108,8 @@ std::string resets_in_words(const Resets& resets) {
 }  // namespace
 
 void Report::take(const RecordEntry& entry) {
+  const std::uint64_t resets = total_of(replay_.resets());
+  const auto end = replay_.take(entry);
   follow_clock(entry);
   first_ = first_.value_or(entry.stamp.at);
   if (!std::holds_alternative<Resets>(entry.what)) {
@@ -117,8 +119,6 @@ void Report::take(const RecordEntry& entry) {
   if (std::exchange(follows_gap_, false)) {
     events_.push_back({.at = entry.stamp.at, .words = "entries before this time are missing"});
   }
-  const std::uint64_t resets = total_of(replay_.resets());
-  const auto end = replay_.take(entry);
   if (total_of(replay_.resets()) != resets) {
     unclaimed_.reset();
   }
@@ -148,13 +148,12 @@ void Report::take(const RecordEntry& entry) {
 
 void Report::skip() {
   replay_.skip();
-  clock_.skip();
   samples_.clear();
   follows_gap_ = true;
 }
 
 void Report::follow_clock(const RecordEntry& entry) {
-  const BootClock::News news = clock_.take(entry);
+  const BootClock::News& news = replay_.clock_news();
   if (news.are_final) {
     final_events_ = events_.size();
     is_first_final_ = first_.has_value();

@@ -50,7 +50,6 @@ class Report {
 
   model::Replay replay_;
   std::vector<Event> events_;
-  model::BootClock clock_;
   std::size_t final_events_ = 0;  // their times need no correction
   bool is_first_final_ = false;
   std::optional<std::size_t> unclaimed_;    // the newest reset, if no watchdog has claimed it

@@ -35,8 +35,12 @@ std::string what_is_known(const Reset& reset) {
 
 Html signs_before(const ResetStory& story, Moment now) {
   Html html;
+  if (story.was_calm) {
+    html << "<p>The record shows no new trouble in the minute before.</p>";
+  }
   if (!story.before.empty()) {
-    html << "<p>Before that:</p><ul>";
+    html << "<p>" << (story.was_calm ? "This was older, and not over:" : "Before that:")
+         << "</p><ul>";
     for (const Told& told : story.before) {
       html << "<li>" << time_element(on_clock(record_clock, told.at), now) << "<span>"
            << in_words(told) << "</span></li>";

@@ -55,37 +55,43 @@ std::vector<LinkView> links_of(const View& view, NodeId id) {
   return views;
 }
 
+std::string older_version(const View& view, NodeId id, const Node& node) {
+  const auto newer = view.newer_version_than(id);
+  return newer ? node.name.value_or(to_string(id)) + " last had config_version " +
+                     std::to_string(node.version.value_or(0)) + ", and the members have " +
+                     std::to_string(*newer) + ". With that file, its corosync exits when it joins"
+               : "";
+}
+
 std::vector<NodeView> nodes_of(const View& view) {
   const auto found = partition_of(view);
   const auto* const partition = std::get_if<Partition>(&found);
-  const bool has_node_list = std::ranges::any_of(
-      view.state().nodes.map(), [](const auto& entry) { return entry.second.configured; });
   std::vector<NodeView> views;
   for (const auto& [id, node] : view.state().nodes) {
     const Qdevice* const device = view.qdevice_of(id);
     const bool is_foretold = partition != nullptr && partition->members.contains(id);
-    views.push_back(
-        {.id = id,
-         .name = node.name.value_or(to_string(id)),
-         .local = id == view.state().local_node,
-         .configured = node.configured,
-         .member = view.member(id),
-         .missing = view.member(id) == false && (node.configured || !has_node_list),
-         // A node without a name has joined since the node list was read.
-         .unlisted = view.member(id) == true && has_node_list && !node.configured && node.name,
-         .votes = view.votes_of(id),
-         .reachable = view.reachable(id),
-         .qdevice = device != nullptr ? std::optional{*device} : std::nullopt,
-         .device_info = view.device_info_of(id),
-         .joins = node.joins,
-         .leaves = node.leaves,
-         .joined_at = node.last_joined,
-         .left_at = node.last_left,
-         .links = links_of(view, id),
-         .last_link = view.last_link_to(id),
-         .without =
-             is_foretold ? std::optional{foretell(*partition, {id}, Stop::clean)} : std::nullopt,
-         .needed = is_foretold ? is_needed(*partition, id) : std::nullopt});
+    views.push_back({.id = id,
+                     .name = node.name.value_or(to_string(id)),
+                     .local = id == view.state().local_node,
+                     .configured = node.configured,
+                     .member = view.member(id),
+                     .missing = view.is_missing(id),
+                     // A node without a name has joined since the node list was read.
+                     .unlisted = view.is_unlisted(id) && node.name,
+                     .outdated = older_version(view, id, node),
+                     .votes = view.votes_of(id),
+                     .reachable = view.reachable(id),
+                     .qdevice = device != nullptr ? std::optional{*device} : std::nullopt,
+                     .device_info = view.device_info_of(id),
+                     .joins = node.joins,
+                     .leaves = node.leaves,
+                     .joined_at = node.last_joined,
+                     .left_at = node.last_left,
+                     .links = links_of(view, id),
+                     .last_link = view.last_link_to(id),
+                     .without = is_foretold ? std::optional{foretell(*partition, {id}, Stop::clean)}
+                                            : std::nullopt,
+                     .needed = is_foretold ? is_needed(*partition, id) : std::nullopt});
   }
   return views;
 }
@@ -215,7 +221,8 @@ class Warnings {
     for (const NodeView& node : status_.nodes) {
       if (node.missing) {
         add({.kind = WarningKind::node_missing,
-             .message = unique_name(status_, node) + " is not a member",
+             .message = unique_name(status_, node) + " is not a member" +
+                        (node.outdated.empty() ? "" : ". " + node.outdated),
              .node = node.id});
       }
       if (node.unlisted) {
@@ -269,6 +276,15 @@ class Warnings {
       add({.kind = WarningKind::scheduling_pause,
            .message = "Corosync got no CPU time for " + duration_text(pause.lasted),
            .at = pause.at});
+    }
+  }
+
+  void add_clients(const Clients& clients) {
+    for (const auto& [socket, client] : clients.stuck) {
+      add({.kind = WarningKind::client_stuck,
+           .message = "For " + age_text(client.unread_for) + ", " +
+                      in_words(Client{.service = client.service, .socket = socket}) +
+                      " has read none of its messages"});
     }
   }
 
@@ -336,6 +352,9 @@ std::vector<Warning> warnings_of(const Status& status, const View& view) {
   }
   warnings.add_nodes();
   warnings.add_redundant_rings();
+  if (const Clients* const clients = view.clients()) {
+    warnings.add_clients(*clients);
+  }
   if (const Totem* const totem = view.totem()) {
     warnings.add_totem(*totem, view.state().present->retransmits);
   }
@@ -407,6 +426,7 @@ Status status_of(const Snapshot& snapshot, Moment now, std::optional<SteadyTime>
                 .unsettled_for = view.unsettled_for(now.steady),
                 .is_overdue = view.is_overdue(now.steady),
                 .waiting_for_all = view.waiting_for_all(),
+                .listed = view.listed(),
                 .nodes = nodes_of(view),
                 .sources = sources_of(state, now.steady),
                 .quorum_losses = state.quorum.losses,

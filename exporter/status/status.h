@@ -49,8 +49,9 @@ struct NodeView {
   bool local = false;
   bool configured = false;
   std::optional<bool> member{};
-  bool missing = false;   // not a member, but configured; without a node list: a member before
-  bool unlisted = false;  // a member, but not in the node list
+  bool missing = false;    // not a member, but configured; without a node list: a member before
+  bool unlisted = false;   // a member, but not in the node list
+  std::string outdated{};  // says so if its config_version keeps it out
   std::optional<std::uint32_t> votes{};
   std::optional<bool> reachable{};  // always empty for this node
   std::optional<model::Qdevice> qdevice{};
@@ -111,8 +112,7 @@ enum class WarningKind {
 };
 [[nodiscard]] std::string_view name_of(WarningKind kind);
 
-// The alert for the same problem, which is also the heading of its section in the runbook. Empty if
-// there is none.
+// The alert for the same problem, which is also the heading of its section in the runbook.
 [[nodiscard]] std::string_view alert_of(WarningKind kind);
 
 struct Warning {
@@ -159,6 +159,7 @@ struct Status {
   std::optional<VotesView> votes{};
   std::optional<bool> waiting_for_all{};
   std::optional<model::DeviceConfiguration> device{};  // also empty if none is configured
+  std::size_t listed = 0;                              // in the node list
   std::vector<NodeView> nodes{};                       // by id
   std::vector<Warning> warnings{};
   std::optional<checks::Review> configuration{};

@@ -47,8 +47,12 @@ Json event(const Told& told, Moment now) {
   add(object, "times", change.times);
   add(object, "sent", change.sent);
   add(object, "ring", change.ring);
-  if (!change.process.empty()) {
-    object["process"] = change.process;
+  if (!change.client.process.empty()) {
+    object["process"] = change.client.process;
+  }
+  if (!change.client.service.empty()) {
+    object["service"] = change.client.service;
+    object["socket"] = change.client.socket;
   }
   if (const auto& signs = change.signs) {
     add(object, "links_down", signs->links_down);
@@ -97,6 +101,9 @@ Json reset_object(const ResetStory& story) {
     object["by_watchdog"] = true;
   }
   object["in_a_row"] = story.number;
+  if (story.was_calm) {
+    object["calm"] = true;
+  }
   object["before"] = list(story.before, [](const Told& told) { return event(told, record_clock); });
   return object;
 }

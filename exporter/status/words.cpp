@@ -227,6 +227,10 @@ std::string describe(const Failure& failure) {
          (failure.detail.empty() ? "" : " (" + failure.detail + ")");
 }
 
+std::string in_words(const Client& client) {
+  return fmt::format("a client of {} (socket {})", client.service, client.socket);
+}
+
 std::string name_of(RingId ring) {
   return fmt::format("{:x}.{:x}", static_cast<std::uint32_t>(ring.leader), ring.sequence);
 }

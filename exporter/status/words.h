@@ -49,6 +49,9 @@ struct Outage {
 // "quorum_dispatch: CS_ERR_LIBRARY (Connection refused)"
 [[nodiscard]] std::string describe(const model::Failure& failure);
 
+// "a client of cpg (socket 1234)"
+[[nodiscard]] std::string in_words(const model::Client& client);
+
 // The ring id as corosync's own tools and its log write it: "ab4c401.11", both parts in
 // hexadecimal.
 [[nodiscard]] std::string name_of(model::RingId ring);

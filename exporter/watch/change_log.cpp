@@ -88,6 +88,22 @@ void log_mtu(const Logger& log, std::string_view message, const Change& change,
                      {"to_bytes", change.mtu_bytes->second}});
 }
 
+void log_client(const Logger& log, const Change& change) {
+  const Client& client = change.client;
+  const bool is_stuck = change.kind == ChangeKind::client_stuck;
+  if (is_stuck && client.process.empty()) {
+    log.warn("a client does not read its messages",
+             {{"service", client.service}, {"socket", client.socket}});
+  } else if (is_stuck) {
+    log.warn("a client does not read its messages", {{"process", client.process}});
+  } else if (client.process.empty()) {
+    log.info("a client reads its messages again, or has gone",
+             {{"service", client.service}, {"socket", client.socket}});
+  } else {
+    log.info("corosync holds no more messages for a client", {{"process", client.process}});
+  }
+}
+
 void log_departure(const Logger& log, const Change& change, const ClusterState& now) {
   const Signs& signs = *change.signs;
   const std::string_view links = !signs.links_down ? "unknown" : *signs.links_down ? "down" : "up";
@@ -189,10 +205,8 @@ void log_change(const Logger& log, const Change& change, const ClusterState& now
     case ChangeKind::network_fault_over:
       return log.info("corosync no longer suspects the network");
     case ChangeKind::client_stuck:
-      return log.warn("a client does not read its messages", {{"process", change.process}});
     case ChangeKind::client_stuck_over:
-      return log.info("corosync holds no more messages for a client",
-                      {{"process", change.process}});
+      return log_client(log, change);
     case ChangeKind::ring_faulty:
       return log.warn("a redundant ring is faulty", {{"ring", *change.ring}});
     case ChangeKind::ring_recovered:

@@ -74,6 +74,7 @@ void Chronicle::note(const std::vector<Change>& changes, SteadyTime now) {
   published_timeline_.reset();
   for (const Change& change : changes) {
     log_change(log_, change, state_);
+    calm_from_ = weight_of(change) >= Weight::warning ? now + sampled_after_warning : calm_from_;
     news_.push_back(
         entry_of(change, std::exchange(place, Timeline::Place::newest_entry), state_, now));
   }

@@ -41,6 +41,11 @@ class Chronicle {
 
   void publish();
 
+  // Whether the samples of the record have values now.
+  [[nodiscard]] bool is_in_trouble(SteadyTime now) const {
+    return now < calm_from_ || model::is_wrong(state_, now);
+  }
+
  private:
   void note(const std::vector<model::Change>& changes, SteadyTime now);
   void look_for_silence(SteadyTime now);
@@ -53,6 +58,7 @@ class Chronicle {
   std::vector<model::RecordEntry> news_;                       // since the last snapshot
   Occasion occasion_;                                          // of the timeline's newest entry
   std::shared_ptr<const model::Timeline> published_timeline_;  // empty if it has changed since
+  SteadyTime calm_from_{};
   std::uint64_t generation_ = 0;
 };
 

@@ -163,7 +163,7 @@ std::vector<std::string> CmapReader::keys(const std::string& prefix) {
   return keys;
 }
 
-void CmapReader::track(const std::string& prefix) { track(prefix, changed, changed_.get()); }
+void CmapReader::track(const std::string& prefix) { track(prefix, set_flag, changed_.get()); }
 
 void CmapReader::track(const std::string& prefix, cmap_notify_fn_t notify, void* context) {
   cmap_track_handle_t handle = 0;  // ends with the connection
@@ -184,10 +184,10 @@ bool CmapReader::has_changed() {
   return std::exchange(*changed_, false);
 }
 
-void CmapReader::changed(cmap_handle_t /*handle*/, cmap_track_handle_t /*track*/,
-                         std::int32_t /*event*/, const char* /*key*/,
-                         cmap_notify_value /*new_value*/, cmap_notify_value /*old_value*/,
-                         void* changed) noexcept {
+void CmapReader::set_flag(cmap_handle_t /*handle*/, cmap_track_handle_t /*track*/,
+                          std::int32_t /*event*/, const char* /*key*/,
+                          cmap_notify_value /*new_value*/, cmap_notify_value /*old_value*/,
+                          void* changed) noexcept {
   *static_cast<bool*>(changed) = true;
 }
 

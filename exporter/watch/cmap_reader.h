@@ -56,6 +56,10 @@ class CmapReader {
   // The same with a callback, which dispatch() calls for each change. dispatch() does not wait.
   void track(const std::string& prefix, cmap_notify_fn_t notify, void* context);
   void dispatch();
+  // A callback whose context is a bool.
+  static void set_flag(cmap_handle_t handle, cmap_track_handle_t track, std::int32_t event,
+                       const char* key, cmap_notify_value new_value, cmap_notify_value old_value,
+                       void* changed) noexcept;
 
   [[nodiscard]] int descriptor() const noexcept { return connection_.descriptor(); }
 
@@ -70,9 +74,6 @@ class CmapReader {
   // `longest`: the maximum length of the value. If it is longer, the result is empty.
   std::optional<Value> value(const std::string& key, std::size_t longest);
   cs_error_t get(const std::string& key, Value& value);
-  static void changed(cmap_handle_t handle, cmap_track_handle_t track, std::int32_t event,
-                      const char* key, cmap_notify_value new_value, cmap_notify_value old_value,
-                      void* changed) noexcept;
 
   Calls& calls_;
   std::unique_ptr<bool> changed_ = std::make_unique<bool>(false);  // corosync keeps the address

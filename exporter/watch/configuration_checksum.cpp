@@ -9,7 +9,7 @@
 namespace corosync_exporter::watch {
 namespace {
 
-constexpr std::string_view in_force = "runtime.config.totem.";
+constexpr std::string_view runtime_prefix = "runtime.config.totem.";
 
 constexpr std::array<std::string_view, 6> not_compared{
     "totem.nodeid", "totem.keyfile",
@@ -73,7 +73,7 @@ bool is_made_by_corosync(std::string_view key, const Values& values) {
 bool is_superseded(std::string_view key, const Values& values) {
   constexpr std::string_view configured = "totem.";
   return key.starts_with(configured) &&
-         values.contains(std::string{in_force} + std::string{key.substr(configured.size())});
+         values.contains(std::string{runtime_prefix} + std::string{key.substr(configured.size())});
 }
 
 }  // namespace
@@ -81,7 +81,8 @@ bool is_superseded(std::string_view key, const Values& values) {
 bool is_compared(std::string_view key) {
   const bool is_of_an_interface = key.find(".interface.") != std::string_view::npos;
   return std::ranges::find(not_compared, key) == not_compared.end() &&
-         !(is_of_an_interface && (key.starts_with(in_force) || key.ends_with(".bindnetaddr")));
+         !(is_of_an_interface &&
+           (key.starts_with(runtime_prefix) || key.ends_with(".bindnetaddr")));
 }
 
 std::uint64_t checksum_of(const Values& values) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "watch/configuration_reader.h"
 
-#include <corosync/cfg.h>
-
 #include <algorithm>
 #include <array>
 #include <cstddef>
@@ -11,22 +9,25 @@
 #include <string_view>
 #include <utility>
 
-#include "base/parse_number.h"
 #include "model/node_list.h"
 #include "watch/cmap_keys.h"
 #include "watch/configuration_checksum.h"
 #include "watch/corosync2_keys.h"
+#include "watch/key_values.h"
 
 namespace corosync_exporter::watch {
 
 using namespace model;
+using config::Keys;
+using std::chrono::milliseconds;
 
 namespace {
 
 constexpr const char* device_prefix = "quorum.device.";
+constexpr const char* barrier_key = "runtime.votequorum.ev_barrier";
 constexpr const char* reload_key = "config.totemconfig_reload_in_progress";
 
-// If one of these keys changes, all parts that `current` keeps are read again.
+// If one of these keys changes, all are read again.
 //
 // NEVER add a prefix of quorum.cancel_wait_for_all, such as "quorum.": corosync would crash when
 // somebody cancels wait_for_all (`pcs quorum unblock`). votequorum resets that key while it is
@@ -44,83 +45,6 @@ constexpr std::array tracked_prefixes{"totem.",
                                       "quorum.two_node",
                                       "quorum.wait_for_all"};
 
-// "nodelist.node.N." for each node. Positions have no gaps (coroparse.c), and each node has an id
-// or an address. Not listed, see compared_node_fields.
-std::vector<std::string> node_prefixes(CmapReader& cmap) {
-  std::vector<std::string> prefixes;
-  for (;;) {
-    std::string prefix = "nodelist.node." + std::to_string(prefixes.size()) + ".";
-    if (!cmap.text_of_any(prefix + "nodeid") && !cmap.text_of_any(prefix + "ring0_addr")) {
-      return prefixes;
-    }
-    prefixes.push_back(std::move(prefix));
-  }
-}
-
-std::vector<std::string> read_addresses(CmapReader& cmap, const std::string& node_prefix) {
-  std::vector<std::string> addresses;
-  for (int link = 0; link < CFG_MAX_LINKS; ++link) {
-    if (auto address = cmap.text(node_prefix + "ring" + std::to_string(link) + "_addr")) {
-      addresses.push_back(std::move(*address));
-    }
-  }
-  return addresses;
-}
-
-std::map<NodeId, NodeConfiguration> read_nodelist(CmapReader& cmap, Generation generation) {
-  std::map<NodeId, NodeConfiguration> nodes;
-  for (const std::string& prefix : node_prefixes(cmap)) {
-    std::optional<NodeId> found;
-    if (const auto number = cmap.number(prefix + "nodeid")) {
-      found = NodeId{static_cast<std::uint32_t>(*number)};
-    } else if (generation == Generation::v2) {
-      found = corosync2::read_generated_id(cmap, prefix);
-      if (!found) {
-        return {};  // with a part of the list, the other nodes would never count as missing
-      }
-    }
-    if (found) {
-      const NodeId id = *found;
-      auto name = cmap.text(prefix + "name").value_or("");
-      if (name.empty()) {  // Prometheus would drop the label
-        name = cmap.text(prefix + "ring0_addr").value_or(to_string(id));
-      }
-      nodes[id] = {
-          .name = std::move(name),
-          .configured = true,
-          .votes = static_cast<std::uint32_t>(cmap.number(prefix + "quorum_votes").value_or(1)),
-          .addresses = read_addresses(cmap, prefix)};
-    }
-  }
-  return nodes;
-}
-
-// Like votequorum, takes a quorum device as configured if it has a model (votequorum.c).
-std::optional<DeviceConfiguration> read_device(CmapReader& cmap) {
-  const std::string prefix = device_prefix;
-  auto model = cmap.text(prefix + "model").value_or("");
-  if (model.empty()) {
-    return std::nullopt;
-  }
-  DeviceConfiguration device{.model = std::move(model),
-                             .host = cmap.text(prefix + "net.host").value_or(""),
-                             .algorithm = cmap.text(prefix + "net.algorithm").value_or("")};
-  const auto timeout = [&](const char* key, std::chrono::milliseconds by_default) {
-    const auto count = parse_number<std::uint32_t>(cmap.text_of_any(prefix + key).value_or(""));
-    return count ? std::chrono::milliseconds{*count} : by_default;
-  };
-  device.timeout = timeout("timeout", device.timeout);
-  device.sync_timeout = timeout("sync_timeout", device.sync_timeout);
-  if (cmap.text(prefix + "heuristics.mode").value_or("off") != "off") {
-    device.heuristics_timeout = timeout("heuristics.sync_timeout", device.sync_timeout / 2);
-  }
-  return device;
-}
-
-bool read_has_version(CmapReader& cmap) {
-  return cmap.number("totem.config_version").value_or(0) != 0;
-}
-
 // A node that is not in the nodelist: it was removed, or the cluster has no nodelist.
 NodeConfiguration read_unlisted_node(CmapReader& cmap, Generation generation, NodeId id) {
   const auto addresses = cmap.text(members_prefix(generation) + to_string(id) + ".ip");
@@ -131,64 +55,16 @@ NodeConfiguration read_unlisted_node(CmapReader& cmap, Generation generation, No
   return {.name = std::string{*address}, .addresses = {std::string{*address}}};
 }
 
-std::vector<std::string> read_link_transports(CmapReader& cmap) {
-  std::vector<std::string> transports;
-  for (int link = 0; link < CFG_MAX_LINKS; ++link) {
-    const std::string key = "totem.interface." + std::to_string(link) + ".knet_transport";
-    transports.push_back(cmap.text(key).value_or("udp"));
-  }
-  return transports;
-}
-
-// Applies the same rules as corosync (totem_get_crypto in totemconfig.c).
-std::optional<Crypto> read_crypto(CmapReader& cmap, Generation generation) {
-  if (generation == Generation::v2) {
-    return corosync2::read_crypto(cmap);
-  }
-  const auto secauth = cmap.text("totem.secauth");
-  const auto cipher = cmap.text("totem.crypto_cipher");
-  const auto hash = cmap.text("totem.crypto_hash");
-  const std::string model = cmap.text("totem.crypto_model").value_or("nss");
-  if (!secauth && !cipher) {  // versions differ in their default
-    if (!hash || hash == "none") {
-      return std::nullopt;
-    }
-    // knet counts signed packets as encrypted ones, so its statistics do not show the cipher.
-    return Crypto{.model = model, .cipher = "unknown", .hash = *hash};
-  }
-  const bool secure = secauth == "on";
-  Crypto crypto{.cipher = cipher.value_or(secure ? "aes256" : "none")};
-  crypto.hash = hash.value_or(secure || crypto.cipher != "none" ? "sha256" : "none");
-  const bool has_none = crypto.cipher == "none" && crypto.hash == "none";
-  crypto.model = has_none ? "none" : model;
-  return crypto;
-}
-
-// corosync.conf(5)
-std::string default_transport(Generation generation) {
-  return generation == Generation::v2 ? "udp" : "knet";
-}
-
-std::uint64_t read_checksum(CmapReader& cmap, Generation generation) {
-  std::map<std::string, std::string> values{{"totem.transport", default_transport(generation)}};
-  const auto read = [&](const std::string& key) {
-    if (const auto value = cmap.text_of_any(key)) {
-      values[key] = *value;
-    }
-  };
-  for (const char* const key : compared_quorum_keys) {
-    read(key);
-  }
-  for (const std::string& node : node_prefixes(cmap)) {
-    for (const char* const field : compared_node_fields) {
-      read(node + field);
-    }
-  }
-  for (const char* const prefix : compared_prefixes) {
-    for (const std::string& key : cmap.keys(prefix)) {
-      if (is_compared(key)) {
-        read(key);
-      }
+std::uint64_t checksum_in(const config::InForce& in_force) {
+  std::map<std::string, std::string> values{
+      {"totem.transport", value_of({}, "totem.transport", in_force.dialect).value_or("")}};
+  for (const auto& [key, value] : in_force.keys) {
+    const auto node = parse_nodelist_key(key);
+    const auto is_below = [name = key](const char* prefix) { return name.starts_with(prefix); };
+    if (node ? std::ranges::count(compared_node_fields, node->field) > 0
+             : std::ranges::count(compared_quorum_keys, key) > 0 ||
+                   (std::ranges::any_of(compared_prefixes, is_below) && is_compared(key))) {
+      values[key] = value;
     }
   }
   return checksum_of(values);
@@ -214,23 +90,11 @@ std::optional<std::uint64_t> read_reloads(CmapReader& cmap) {
   return cmap.number("runtime.services.cfg.3.rx");
 }
 
-Settings read_settings(CmapReader& cmap, Generation generation) {
-  using std::chrono::milliseconds;
-  return {.token_timeout = cmap.duration<milliseconds>("runtime.config.totem.token"),
-          .consensus_timeout = cmap.duration<milliseconds>("runtime.config.totem.consensus"),
-          .version = cmap.number("totem.config_version"),
-          .crypto = read_crypto(cmap, generation),
-          .checksum = read_checksum(cmap, generation),
-          .last_reload_succeeded = read_last_reload(cmap),
-          .reloads = read_reloads(cmap)};
-}
-
 // votequorum reads the setting only when corosync starts, but a reload changes the key. If a tie
 // breaker is in force, its kind has a key of its own (atb_type in votequorum.c). A list of nodes
 // has none, nor has a tie breaker that is off until the number of votes is even. So both are
-// unknown if there was a reload before: only that creates config.reload_status, from 3.1 on
-// (cfg.c).
-TieBreaker read_tie_breaker(CmapReader& cmap, Generation generation) {
+// unknown if there was a reload before.
+TieBreaker read_tie_breaker(CmapReader& cmap, const config::InForce& in_force) {
   constexpr std::uint64_t lowest = 1;
   constexpr std::uint64_t highest = 2;
   const auto kind = cmap.number("runtime.votequorum.atb_type");
@@ -240,145 +104,99 @@ TieBreaker read_tie_breaker(CmapReader& cmap, Generation generation) {
   if (kind == highest) {
     return {.kind = TieBreaker::Kind::highest};
   }
-  if (generation == Generation::v3_1 ? cmap.text_of_any("config.reload_status").has_value()
-                                     : corosync2::was_reloaded(cmap)) {
-    return {.kind = TieBreaker::Kind::unknown};
-  }
-  return parse_tie_breaker(cmap.text("quorum.auto_tie_breaker_node").value_or("lowest"));
-}
-
-std::optional<std::uint32_t> votes(std::optional<std::uint64_t> number) {
-  return number ? std::optional{static_cast<std::uint32_t>(*number)} : std::nullopt;
+  return in_force.has_seen_start
+             ? parse_tie_breaker(config::text_in(in_force.keys, "quorum.auto_tie_breaker_node")
+                                     .value_or("lowest"))
+             : TieBreaker{.kind = TieBreaker::Kind::unknown};
 }
 
 // Corosync writes a node's addresses once, when it first joins, and without the numbers of their
-// links (member_object_joined in main.c). So they are used only for names, and only while the node
-// has as many links.
-void read_resolved(CmapReader& cmap, Generation generation, ListedNode& node) {
-  const auto has_name = [](const ListedLink& link) { return is_host_name(link.configured); };
-  if (!node.id || std::ranges::none_of(node.links, has_name)) {
-    return;
-  }
-  const auto addresses = all_addresses(
-      cmap.text(members_prefix(generation) + to_string(*node.id) + ".ip").value_or(""));
-  for (std::size_t i = 0; addresses.size() == node.links.size() && i < addresses.size(); ++i) {
-    node.links[i].resolved = has_name(node.links[i]) ? addresses[i] : "";
-  }
+// links (member_object_joined in main.c). So they count only while the node has as many links.
+std::vector<std::string> read_first_addresses(CmapReader& cmap, Generation generation,
+                                              const ListedNode& node) {
+  const auto text =
+      node.id ? cmap.text(members_prefix(generation) + to_string(*node.id) + ".ip") : std::nullopt;
+  const auto addresses = all_addresses(text.value_or(""));
+  return addresses.size() == node.links.size() ? addresses : std::vector<std::string>{};
 }
 
-ListedNode read_listed_node(CmapReader& cmap, Generation generation, const std::string& prefix) {
-  ListedNode node{.name = cmap.text(prefix + "name").value_or("")};
-  if (const auto number = cmap.number(prefix + "nodeid")) {
-    node.id = NodeId{static_cast<std::uint32_t>(*number)};
-  } else if (generation == Generation::v2) {
-    node.id = corosync2::read_generated_id(cmap, prefix);
-  }
-  for (LinkNumber link = 0; link < CFG_MAX_LINKS; ++link) {
-    if (auto address = cmap.text(prefix + "ring" + std::to_string(link) + "_addr")) {
-      node.links.push_back({.number = link, .configured = std::move(*address)});
-    }
-  }
-  read_resolved(cmap, generation, node);
-  return node;
-}
-
-// The keys and defaults of votequorum_readconfig in votequorum.c.
-QuorumOptions read_quorum_options(CmapReader& cmap, const std::vector<ListedNode>& nodes) {
-  const auto is_on = [&](const char* key) { return cmap.number(key).value_or(0) != 0; };
-  QuorumOptions options{.lists_this_node = cmap.number("nodelist.local_node_pos").has_value(),
-                        .expected_votes_tracking = is_on("quorum.expected_votes_tracking"),
-                        .two_node = is_on("quorum.two_node"),
-                        .last_man_standing = is_on("quorum.last_man_standing"),
-                        .auto_tie_breaker = is_on("quorum.auto_tie_breaker"),
-                        .allow_downscale = is_on("quorum.allow_downscale"),
-                        .has_device = !cmap.text("quorum.device.model").value_or("").empty(),
-                        .device_votes = votes(cmap.number("quorum.device.votes"))};
-  for (const std::string& prefix : node_prefixes(cmap)) {
-    options.node_votes.push_back(votes(cmap.number(prefix + "quorum_votes")).value_or(1));
-  }
-  if (const auto expected = votes(cmap.number("quorum.expected_votes")); expected != 0U) {
-    options.expected_votes = expected;
-  }
-  if (const auto waits = cmap.number("quorum.wait_for_all")) {
-    options.wait_for_all = *waits != 0;
-  }
-  const TieBreaker breaker =
-      parse_tie_breaker(cmap.text("quorum.auto_tie_breaker_node").value_or("lowest"));
-  options.has_invalid_tie_breaker_node =
-      breaker == TieBreaker{.kind = TieBreaker::Kind::list, .list = {}};
-  options.tie_breakers = tie_breakers_among(nodes, breaker);
-  return options;
-}
-
-// All nodes have the same links (totem_config_validate). Corosync 2 may define its two rings by
-// their networks alone.
-std::optional<std::uint32_t> read_link_count(CmapReader& cmap) {
-  constexpr int most_rings = 2;
-  std::uint32_t links = 0;
-  for (int link = 0; link < CFG_MAX_LINKS; ++link) {
-    const std::string number = std::to_string(link);
-    if (cmap.text("nodelist.node.0.ring" + number + "_addr") ||
-        (link < most_rings && cmap.text("totem.interface." + number + ".bindnetaddr"))) {
-      ++links;
-    }
-  }
-  return links > 0 ? std::optional{links} : std::nullopt;
+std::optional<milliseconds> timeout_in(const Keys& keys, std::string_view key) {
+  const auto count = config::number_in(keys, key);
+  return count ? std::optional{milliseconds{*count}} : std::nullopt;
 }
 
 // Without the line, it is the default of this version: the timeout in force, less what corosync has
 // added for each node after the second (totem_volatile_config_read in totemconfig.c).
-std::optional<std::chrono::milliseconds> read_configured_token(
-    CmapReader& cmap, const RunningConfiguration& running) {
-  using std::chrono::milliseconds;
-  constexpr milliseconds usual_coefficient{650};
-  if (const auto token = cmap.duration<milliseconds>("totem.token");
-      token || !running.token_timeout) {
+std::optional<milliseconds> configured_token(const Keys& keys,
+                                             const RunningConfiguration& running) {
+  if (const auto token = timeout_in(keys, "totem.token"); token || !running.token_timeout) {
     return token;
   }
-  const auto more_nodes = std::max(std::ssize(running.nodes) - 2, std::ptrdiff_t{0});
-  return *running.token_timeout -
-         more_nodes *
-             cmap.duration<milliseconds>("totem.token_coefficient").value_or(usual_coefficient);
+  const milliseconds added{config::added_to_token(keys, running.nodes.size())};
+  return *running.token_timeout - added;
 }
 
-Shared<RunningConfiguration> read_running_configuration(CmapReader& cmap, Generation generation) {
-  using std::chrono::milliseconds;
-  RunningConfiguration running{
-      .token_timeout = cmap.duration<milliseconds>("runtime.config.totem.token"),
-      .consensus_timeout = cmap.duration<milliseconds>("runtime.config.totem.consensus"),
-      .last_reload_succeeded = read_last_reload(cmap)};
-  if (const auto status = cmap.text_of_any("config.reload_status");
-      !status || status == std::to_string(CS_OK)) {
-    for (const std::string& prefix : node_prefixes(cmap)) {
-      running.nodes.push_back(read_listed_node(cmap, generation, prefix));
-    }
-    running.listed_twice = find_listed_twice(running.nodes);
-    running.quorum = read_quorum_options(cmap, running.nodes);
-    running.links = read_link_count(cmap);
-    running.configured_token = read_configured_token(cmap, running);
-    running.crypto = read_crypto(cmap, generation);
+// All nodes have the same links (totem_config_validate). Only knet has several in corosync 3.
+std::optional<std::uint32_t> link_count(const Keys& keys, bool is_one_at_most) {
+  std::uint32_t links = 0;
+  for (int link = 0; link < config::most_links; ++link) {
+    links += config::has_link(keys, link) ? 1 : 0;
   }
-  return running;
+  return links > 0 ? std::optional{is_one_at_most ? 1 : links} : std::nullopt;
+}
+
+config::Observed observed_with(const Witnesses& witnesses, const QuorumOptions& options,
+                               const ListedNode* self) {
+  config::Observed observed = witnesses.observe ? witnesses.observe() : config::Observed{};
+  if (witnesses.votes != nullptr) {
+    observed.votes = *witnesses.votes;
+  }
+  observed.is_tie_breaker_due = starts_with_tie_breaker(options);
+  for (const ListedLink& link : self != nullptr ? self->links : std::vector<ListedLink>{}) {
+    observed.own_addresses[link.number] = link.resolved.empty() ? link.configured : link.resolved;
+  }
+  return observed;
 }
 
 }  // namespace
 
-ConfigurationReader::ConfigurationReader(Calls& calls)
-    : cmap_{calls, CMAP_MAP_ICMAP}, generation_{find_generation(cmap_)} {
+ConfigurationReader::ConfigurationReader(Calls& calls, Shared<config::InForce> earlier)
+    : cmap_{calls, CMAP_MAP_ICMAP},
+      generation_{find_generation(cmap_)},
+      node_fields_{compared_node_fields.begin(), compared_node_fields.end()},
+      other_keys_{compared_quorum_keys.begin(), compared_quorum_keys.end()},
+      in_force_{std::move(earlier)} {
+  other_keys_.insert(
+      {"nodelist.local_node_pos", "quorum.votes", "quorum.device.heuristics.sync_timeout"});
   for (const char* const prefix : tracked_prefixes) {
     cmap_.track(prefix);
+  }
+  for (const std::string& prefix : {members_prefix(generation_), std::string{barrier_key}}) {
+    cmap_.track(prefix, CmapReader::set_flag, has_runtime_changed_.get());
+  }
+}
+
+void ConfigurationReader::look_for(const Keys& file) {
+  constexpr std::size_t most_node_fields = 32;
+  constexpr std::size_t most_other_keys = 128;
+  for (const auto& [key, value] : file) {
+    const auto node = parse_nodelist_key(key);
+    auto& names = node ? node_fields_ : other_keys_;
+    if ((key.starts_with("nodelist.") || key.starts_with("quorum.")) &&
+        names.size() < (node ? most_node_fields : most_other_keys) &&
+        names.emplace(node ? node->field : key).second) {
+      known_.reset();
+    }
   }
 }
 
 void ConfigurationReader::forget_changed() {
   if (cmap_.has_changed()) {
     has_changed_ = true;
-    nodelist_.reset();
-    device_.reset();
-    link_transports_.reset();
-    settings_.reset();
-    has_version_.reset();
-    running_.reset();
+    known_.reset();
+  }
+  if (std::exchange(*has_runtime_changed_, false)) {
+    runtime_.clear();
   }
 }
 
@@ -403,59 +221,153 @@ void ConfigurationReader::follow_old_reloads() {
   }
 }
 
-// The configuration may change between two calls, and each key takes a call. Then the part is read
-// again, so that no node gets the name of another one.
-template <class Part, class... More>
-const Part& ConfigurationReader::current(std::optional<Part>& part,
-                                         Part (*read)(CmapReader&, More...), More... more) {
-  for (forget_changed(); !part; forget_changed()) {
-    part = read(cmap_, more...);
+// Positions have no gaps (coroparse.c), and each node has an id or an address. Only totem's keys
+// may be listed; see compared_node_fields.
+Keys ConfigurationReader::read_keys() {
+  Keys keys;
+  const auto read = [&](const std::string& key) {
+    if (auto value = keys.contains(key) ? std::nullopt : cmap_.text_of_any(key)) {
+      keys[key] = config::concealed(key, *std::move(value));
+    }
+    return keys.contains(key);
+  };
+  for (const char* const prefix : compared_prefixes) {
+    std::ranges::for_each(cmap_.keys(prefix), read);
   }
-  return *part;
+  std::ranges::for_each(other_keys_, read);
+  for (std::size_t position = 0;; ++position) {
+    const std::string prefix = config::node_prefix(position);
+    if (!read(prefix + "nodeid") && !read(prefix + "ring0_addr")) {
+      return keys;
+    }
+    for (const std::string& field : node_fields_) {
+      read(prefix + field);
+    }
+  }
 }
 
-ConfigurationRead ConfigurationReader::cluster(const std::vector<NodeId>& nodes) {
+ConfigurationReader::Known ConfigurationReader::read(const Witnesses& witnesses) {
+  const config::Dialect dialect = dialect_of(generation_);
+  const Keys loaded = read_keys();
+  const auto status = cmap_.text_of_any("config.reload_status");
+  const bool is_intact = !status || status == std::to_string(CS_OK);
+  const bool was_reloaded = status || corosync2::was_reloaded(cmap_);
+
+  Known known;
+  std::vector<ListedNode> nodes = listed_nodes(loaded, dialect);
+  const auto position = config::number_in(loaded, "nodelist.local_node_pos").value_or(nodes.size());
+  const ListedNode* const self = position < nodes.size() ? &nodes[position] : nullptr;
+  std::map<LinkId, std::string> first_addresses;
+  for (ListedNode& node : nodes) {
+    const auto has_name = [](const ListedLink& link) { return is_host_name(link.configured); };
+    if (&node == self || std::ranges::any_of(node.links, has_name)) {
+      for (std::size_t i = 0;
+           const auto& address : read_first_addresses(cmap_, generation_, node)) {
+        ListedLink& link = node.links[i++];
+        link.resolved = has_name(link) ? address : "";
+        first_addresses[{node.id.value_or(NodeId{}), link.number}] = address;
+      }
+    }
+  }
+  const QuorumOptions options = quorum_options(loaded, nodes);
+
+  config::InForce in_force =
+      in_force_ ? *in_force_
+                : config::InForce{.dialect = dialect,
+                                  .reloads_crypto = generation_ >= Generation::v3_1,
+                                  .has_seen_start = !was_reloaded};
+  if (is_intact || !in_force_) {
+    in_force = after_loading(std::move(in_force), loaded);
+  }
+  if (was_reloaded) {
+    in_force = corrected(std::move(in_force), observed_with(witnesses, options, self));
+  }
+  const auto value = [&](const std::string& key) {
+    return value_of(in_force.keys, key, dialect).value_or("");
+  };
+  const bool is_knet = value("totem.transport") == "knet";
+  // A reload can give any node other addresses, and knet this one, too.
+  std::erase_if(first_addresses, [&](const auto& link) {
+    return was_reloaded && (is_knet || self == nullptr || link.first.first != self->id);
+  });
+  known.addresses = std::move(first_addresses);
+  for (int link = 0; link < config::most_links; ++link) {
+    known.link_transports.push_back(value(config::link_prefix(link) + "knet_transport"));
+  }
+  known.settings = {.token_timeout = timeout_in(loaded, "runtime.config.totem.token"),
+                    .consensus_timeout = timeout_in(loaded, "runtime.config.totem.consensus"),
+                    .version = config::number_in(in_force.keys, "totem.config_version"),
+                    .crypto = crypto_in(in_force.keys, dialect, !in_force.has_seen_start),
+                    .last_reload_succeeded = read_last_reload(cmap_),
+                    .reloads = read_reloads(cmap_)};
+  RunningConfiguration running{.token_timeout = known.settings.token_timeout,
+                               .consensus_timeout = known.settings.consensus_timeout,
+                               .last_reload_succeeded = known.settings.last_reload_succeeded};
+  if (is_intact) {
+    running.quorum = options;
+    running.listed_twice = find_listed_twice(nodes);
+    running.nodes = std::move(nodes);
+    running.links = link_count(loaded, dialect == config::Dialect::v3 && !is_knet);
+    running.configured_token = configured_token(loaded, running);
+    running.crypto = known.settings.crypto;
+  }
+  known.cluster = {
+      .info = {.cluster_name = value("totem.cluster_name"),
+               .transport = value("totem.transport"),
+               .provider = value("quorum.provider")},
+      .rules = {.tie_breaker = tie_breaker_ ? *tie_breaker_ : read_tie_breaker(cmap_, in_force)},
+      .device = device_in(loaded),
+      .nodes = configured_nodes(loaded, dialect),
+      .running = std::move(running)};
+  if (is_intact || in_force_) {
+    known.settings.checksum =
+        in_force.unknown.empty() ? std::optional{checksum_in(in_force)} : std::nullopt;
+    known.in_force = std::move(in_force);
+  }
+  return known;
+}
+
+ConfigurationRead ConfigurationReader::cluster(const std::vector<NodeId>& nodes,
+                                               const Witnesses& witnesses) {
   if (generation_ < Generation::v3_1) {
     follow_old_reloads();
   }
-  auto running = current(running_, read_running_configuration, generation_);
+  // The configuration may change between two calls. Then all is read again, so that no node gets
+  // the name of another one.
+  for (forget_changed(); !known_; forget_changed()) {
+    known_ = read(witnesses);
+  }
+  in_force_ = known_->in_force;
+  ConfigurationRead reading = known_->cluster;
+  tie_breaker_ = reading.rules.tie_breaker;
   if (was_last_reload_parsed_ != true) {
-    RunningConfiguration doubtful = *running;
+    RunningConfiguration doubtful = *reading.running;
     doubtful.last_reload_succeeded = was_last_reload_parsed_;
     doubtful.may_reload_have_failed = !was_last_reload_parsed_.has_value();
-    running = std::move(doubtful);
+    reading.running = std::move(doubtful);
   }
-  const bool has_version = current(has_version_, read_has_version);
-  const auto device = current(device_, read_device);
-  const auto& nodelist = current(nodelist_, read_nodelist, generation_);
-  if (!info_) {
-    info_ = {.cluster_name = cmap_.text("totem.cluster_name").value_or(""),
-             .transport = cmap_.text("totem.transport").value_or(default_transport(generation_)),
-             .provider = cmap_.text("quorum.provider").value_or("")};
-    tie_breaker_ = read_tie_breaker(cmap_, generation_);
+  // Always asked: a reading is a sign of life, so it must not come from memory alone.
+  reading.wait_for_all_status = cmap_.number("runtime.votequorum.wait_for_all_status") == 1U;
+  if (const auto barrier = runtime(barrier_key)) {
+    reading.rules.least_expected = static_cast<std::uint32_t>(*barrier);
   }
-  ConfigurationRead reading{
-      .info = *info_,
-      .wait_for_all_status = cmap_.number("runtime.votequorum.wait_for_all_status") == 1U,
-      .rules = {.tie_breaker = *tie_breaker_,
-                .least_expected = votes(cmap_.number("runtime.votequorum.ev_barrier"))},
-      .device = device,
-      .nodes = nodelist};
-  reading.running = running;
   for (const NodeId id : nodes) {
     if (!reading.nodes.contains(id)) {
       reading.nodes[id] = read_unlisted_node(cmap_, generation_, id);
     }
-    if (has_version) {
+    if (known_->settings.version > 0U) {
       reading.nodes[id].version =
-          cmap_.number(members_prefix(generation_) + to_string(id) + ".config_version");
+          runtime(members_prefix(generation_) + to_string(id) + ".config_version");
     }
   }
   return reading;
 }
 
-const std::vector<std::string>& ConfigurationReader::link_transports() {
-  return current(link_transports_, read_link_transports);
+std::optional<std::uint64_t> ConfigurationReader::runtime(const std::string& key) {
+  if (!runtime_.contains(key)) {
+    runtime_.emplace(key, cmap_.number(key));
+  }
+  return runtime_.at(key);
 }
 
 RedundantRings ConfigurationReader::redundant_rings() {
@@ -471,11 +383,11 @@ bool ConfigurationReader::may_list_clients() {
 }
 
 Settings ConfigurationReader::settings() {
+  Settings settings = known_.value().settings;
   // If corosync 3.1 cannot parse corosync.conf a second time, no tracked key changes.
-  if (generation_ >= Generation::v3_1 && settings_ && settings_->last_reload_succeeded == false) {
-    settings_->reloads = read_reloads(cmap_);
+  if (generation_ >= Generation::v3_1 && settings.last_reload_succeeded == false) {
+    settings.reloads = read_reloads(cmap_);
   }
-  Settings settings = current(settings_, read_settings, generation_);
   if (reloads_) {
     settings.reloads = reloads_;
   }

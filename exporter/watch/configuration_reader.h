@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads the configuration from cmap's icmap: the cluster, its nodes, the quorum device and totem's
-// settings.
+// settings. Each key costs a call, so it reads them again only if corosync has reported a change.
 //
 // Threads: the collector's; it waits for corosync.
 // Errors: CorosyncError, CancelledError.
 #pragma once
 
+#include <functional>
 #include <map>
+#include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "config/in_force.h"
 #include "model/events.h"
 #include "watch/call.h"
 #include "watch/cmap_reader.h"
@@ -18,21 +22,40 @@
 
 namespace corosync_exporter::watch {
 
+// What others know. Null and empty values are unknown.
+struct Witnesses {
+  const model::Votes* votes = nullptr;
+  std::function<config::Observed()> observe{};  // called only after a reload
+};
+
 class ConfigurationReader {
  public:
-  explicit ConfigurationReader(Calls& calls);
+  // `earlier`: in_force() of an earlier connection to the same corosync.
+  explicit ConfigurationReader(Calls& calls, model::Shared<config::InForce> earlier = {});
+
+  // The keys below nodelist and quorum are not listed. Makes it read those that `file` has, too.
+  void look_for(const config::Keys& file);
 
   // `nodes`: those that need a name, even if they are not configured.
-  [[nodiscard]] model::ConfigurationRead cluster(const std::vector<model::NodeId>& nodes);
+  [[nodiscard]] model::ConfigurationRead cluster(const std::vector<model::NodeId>& nodes,
+                                                 const Witnesses& witnesses = {});
 
+  // These four are as of the last cluster().
+  // Empty if corosync had rejected a reload before the first reading.
+  [[nodiscard]] const model::Shared<config::InForce>& in_force() const { return in_force_; }
+  // The addresses that are known to be in force.
+  [[nodiscard]] const std::map<model::LinkId, std::string>& addresses() const {
+    return known_.value().addresses;
+  }
   // The transport of each possible knet link, by link number: "udp" or "sctp".
-  [[nodiscard]] const std::vector<std::string>& link_transports();
+  [[nodiscard]] const std::vector<std::string>& link_transports() const {
+    return known_.value().link_transports;
+  }
+  // `crypto` is empty if the keys do not show it.
+  [[nodiscard]] model::Settings settings();
 
   // Empty from corosync 3 on.
   [[nodiscard]] model::RedundantRings redundant_rings();
-
-  // `crypto` is empty if the keys do not show it. Call cluster() first.
-  [[nodiscard]] model::Settings settings();
 
   // Whether corosync is 3.1.7 or newer; see client_queues.h.
   [[nodiscard]] bool may_list_clients();
@@ -41,26 +64,32 @@ class ConfigurationReader {
   [[nodiscard]] int descriptor() const noexcept { return cmap_.descriptor(); }
 
  private:
-  // Returns `part`. Reads it again only if corosync has reported a change, because each key costs a
-  // call.
-  template <class Part, class... More>
-  const Part& current(std::optional<Part>& part, Part (*read)(CmapReader&, More...), More... more);
+  struct Known {
+    model::ConfigurationRead cluster{};
+    model::Settings settings{};
+    std::vector<std::string> link_transports{};
+    std::map<model::LinkId, std::string> addresses{};
+    model::Shared<config::InForce> in_force{};
+  };
 
+  [[nodiscard]] Known read(const Witnesses& witnesses);
+  [[nodiscard]] config::Keys read_keys();
+  [[nodiscard]] std::optional<std::uint64_t> runtime(const std::string& key);
   void forget_changed();
   void follow_old_reloads();
 
   CmapReader cmap_;
   Generation generation_;
-  // These cannot change while corosync runs, although a reload drops the keys of removed lines.
-  std::optional<model::ClusterInfo> info_;
-  std::optional<model::TieBreaker> tie_breaker_;
-  std::optional<std::map<model::NodeId, model::NodeConfiguration>> nodelist_;
-  std::optional<std::optional<model::DeviceConfiguration>> device_;  // inner: none configured
-  std::optional<std::vector<std::string>> link_transports_;
-  std::optional<model::Settings> settings_;
-  std::optional<bool> has_version_;  // totem.config_version
-  std::optional<model::Shared<model::RunningConfiguration>> running_;
+  std::set<std::string> node_fields_;
+  std::set<std::string> other_keys_;
+
+  std::optional<Known> known_;
+  model::Shared<config::InForce> in_force_;
+  std::optional<model::TieBreaker> tie_breaker_;  // it cannot change while corosync runs
+  std::map<std::string, std::optional<std::uint64_t>> runtime_;  // of members and votequorum
+  std::unique_ptr<bool> has_runtime_changed_ = std::make_unique<bool>(false);
   std::optional<bool> may_list_clients_;
+
   // Before corosync 3.1:
   std::optional<std::uint64_t> reloads_;
   bool has_changed_ = false;  // a key, since `reloads_` was read

@@ -5,9 +5,6 @@
 // Errors: CorosyncError, CancelledError.
 #pragma once
 
-#include <optional>
-#include <string>
-
 #include "model/facts.h"
 #include "watch/cmap_reader.h"
 
@@ -15,14 +12,6 @@ namespace corosync_exporter::watch::corosync2 {
 
 // Whether corosync.conf was reloaded since corosync started. Also right for 3.0.
 [[nodiscard]] bool was_reloaded(CmapReader& icmap);
-
-// Empty if a reload may have removed a key that is still in force.
-[[nodiscard]] std::optional<model::Crypto> read_crypto(CmapReader& icmap);
-
-// The id that corosync gives a node without `nodeid`. `node`: "nodelist.node.N.". Empty if only
-// that node knows it, or if it depends on the resolution of a name.
-[[nodiscard]] std::optional<model::NodeId> read_generated_id(CmapReader& icmap,
-                                                             const std::string& node);
 
 // Empty with a single ring, which corosync never marks as faulty.
 [[nodiscard]] model::RedundantRings read_redundant_rings(CmapReader& icmap);

@@ -20,6 +20,10 @@ constexpr seconds interval{1};
 // For a process that outlives its connections: it hangs while it exits, or is a zombie.
 constexpr seconds longest{60};
 
+bool is_gone(pid_t process) { return process > 0 && kill(process, 0) != 0 && errno == ESRCH; }
+
+}  // namespace
+
 pid_t server_of(int descriptor) {
   ucred credentials{};
   socklen_t size = sizeof credentials;
@@ -28,10 +32,6 @@ pid_t server_of(int descriptor) {
   }
   return credentials.pid;
 }
-
-bool is_gone(pid_t process) { return process > 0 && kill(process, 0) != 0 && errno == ESRCH; }
-
-}  // namespace
 
 void Drain::add(std::shared_ptr<void> connections, const std::vector<int>& descriptors,
                 SteadyTime now, EndedBy ended_by) {

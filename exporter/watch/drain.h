@@ -19,6 +19,9 @@
 
 namespace corosync_exporter::watch {
 
+// The process at the other end, or 0 if it is unknown.
+[[nodiscard]] pid_t server_of(int descriptor);
+
 class Drain {
  public:
   // us: a call was cancelled, and corosync itself may go on.

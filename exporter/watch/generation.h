@@ -14,6 +14,7 @@
 #include <string>
 #include <string_view>
 
+#include "config/keys.h"
 #include "watch/cmap_reader.h"
 #include "watch/error.h"
 
@@ -24,6 +25,10 @@ enum class Generation { v2, v3_0, v3_1 };  // v3_1 includes all later versions
 // REQUIRES: `icmap` reads CMAP_MAP_ICMAP. Throws CancelledError and CorosyncError, which is
 // too_old() for a corosync that has the keys of no generation.
 [[nodiscard]] Generation find_generation(CmapReader& icmap);
+
+[[nodiscard]] constexpr config::Dialect dialect_of(Generation generation) {
+  return generation == Generation::v2 ? config::Dialect::v2 : config::Dialect::v3;
+}
 
 // The error for a corosync that the exporter cannot watch. `call` has shown it.
 [[nodiscard]] CorosyncError too_old(std::string_view call);

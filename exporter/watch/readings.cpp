@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/clock.h"
+#include "kernel/sock_diag.h"
 #include "watch/this_machine.h"
 
 namespace corosync_exporter::watch {
@@ -16,10 +17,10 @@ using namespace model;
 namespace {
 
 // How many links one reading covers at least, however long it takes. A few are all read. Of many,
-// it is a part that is large enough to read each link once a minute at the default poll interval.
-std::size_t least_of(std::size_t links) {
+// it is a part that is large enough to keep the slow pace, or else a twelfth.
+std::size_t least_of(std::size_t links, const Timing& timing) {
   constexpr std::size_t few = 8;
-  constexpr std::size_t readings = 12;
+  const std::size_t readings = timing.has_slow_pace ? slow_every : 12;
   return links <= few ? links : (links + readings - 1) / readings;
 }
 
@@ -35,6 +36,11 @@ Crypto default_crypto(bool encrypts) {
 void Readings::read(const Request& request, SteadyTime now, const Report& report) {
   interrupted_ = false;
   afresh_.clear();
+  if (!request.is_client_behind || !groups_.client_queues) {
+    clients_.reset();
+  } else if (!clients_) {
+    clients_.emplace(now);
+  }
   const SteadyTime until = current_moment().steady + timing_.links_wait_after;
   if (request.has_provider && is_asked(Source::votequorum, request, now) &&
       try_source(Source::votequorum, now, report, [&] { read_votequorum(request, report); })) {
@@ -52,8 +58,16 @@ void Readings::read(const Request& request, SteadyTime now, const Report& report
       try_source(Source::cfg, now, report, [&] { read_cfg(now, request.urgent, report); })) {
     succeed(Source::cfg, now, report);
   }
+  if (cmap && request.file) {
+    compare_file(request, report);
+  }
   if (cmap && all_of_cmap) {
-    cmap = try_source(Source::cmap, now, report, [&] { read_statistics(now, until, report); });
+    cmap = try_source(Source::cmap, now, report, [&] {
+      if (!configuration_) {  // flow control has ended its connection
+        read_cmap(request, report);
+      }
+      read_statistics({now, request.is_in_trouble}, until, report);
+    });
   }
   if (cmap) {
     succeed(Source::cmap, now, report);
@@ -96,8 +110,12 @@ void Readings::disconnect() {
   give_up(Source::cfg);
   attempts_.clear();
   strangers_.clear();
-  settings_.reset();
-  clients_ = ClientQueues{};
+  votes_.reset();
+  self_.reset();
+  knet_addresses_.clear();
+  in_force_ = std::nullopt;
+  cleared_ = {};
+  clients_.reset();
   unconfigured_crypto_.reset();
   // The next corosync may be of another version.
   refuses_node_status_ = false;
@@ -182,17 +200,27 @@ Attempts& Readings::attempts(Source source) {
 
 void Readings::read_votequorum(const Request& request, const Report& report) {
   VotequorumReader& votequorum = connected(votequorum_);
-  report(votequorum.votes(request.voters));
+  const VotesRead reading = votequorum.votes(request.voters);
+  votes_ = reading.votes;
+  report(reading);
   report(NewestRingRead{.ring = votequorum.newest_ring()});
 }
 
 void Readings::read_cmap(const Request& request, const Report& report) {
-  ConfigurationReader& configuration = connected(configuration_);
+  const bool is_new = !configuration_;
+  ConfigurationReader& configuration = connected(configuration_, in_force_);
+  if (request.file && (std::exchange(looked_for_, request.file) != request.file || is_new)) {
+    configuration.look_for(request.file->parsed.keys);
+    configuration.look_for(in_force_ ? in_force_->keys : config::Keys{});
+  }
   generation_ = configuration.generation();
   const bool may_have_links =
       groups_.links && has_node_status(generation_) && !refuses_node_status_;
   has_links_ = has_links_ && may_have_links;  // even if the next call fails
-  ConfigurationRead reading = configuration.cluster(request.nodes);
+  ConfigurationRead reading = configuration.cluster(
+      request.nodes,
+      {.votes = votes_ ? &*votes_ : nullptr, .observe = [this] { return observe(); }});
+  in_force_ = configuration.in_force();
   has_links_ = may_have_links && reading.info.transport == "knet";
   if (reading.device) {
     locate(*reading.device);
@@ -212,6 +240,29 @@ void Readings::read_cmap(const Request& request, const Report& report) {
   report(reading);
 }
 
+config::Observed Readings::observe() {
+  config::Observed observed;
+  if (StatisticsReader::can_read(generation_)) {
+    observed.is_knet = statistics().runs_knet();
+  }
+  try {
+    if (groups_.machine) {
+      observed.bound = kernel::SockDiag{}.udp_sockets();
+    }
+  } catch (const std::system_error&) {  // ClientWatch reports a kernel that does not answer
+  }
+  return observed;
+}
+
+void Readings::compare_file(const Request& request, const Report& report) {
+  config::Nodes nodes{.self = self_, .addresses = knet_addresses_};
+  nodes.addresses.insert(configuration_->addresses().begin(), configuration_->addresses().end());
+  if (votes_ && self_ && votes_->nodes.contains(*self_)) {
+    nodes.own_votes = votes_->nodes.at(*self_).votes;
+  }
+  report(NextStartRead{.next = next_start_.of(request.file, in_force_, nodes)});
+}
+
 // At each reading, because a floating address moves.
 void Readings::locate(DeviceConfiguration& device) {
   const auto addresses = device_host_.addresses_of(device.host, current_moment().steady);
@@ -225,8 +276,12 @@ void Readings::locate(DeviceConfiguration& device) {
 }
 
 void Readings::read_cfg(SteadyTime now, bool urgent, const Report& report) {
-  const NodeId self = connected(cfg_).local_node();
-  report(LocalNodeRead{.id = self});
+  // It never changes, but without links only this call shows that cfg answers.
+  if (!cfg_ || !self_ || links_.empty()) {
+    self_ = connected(cfg_).local_node();
+    report(LocalNodeRead{.id = *self_});
+  }
+  const NodeId self = *self_;
   try {
     links_ = has_links_ ? read_reachability(self, now, urgent, report) : std::vector<LinkId>{};
   } catch (const CorosyncError& error) {
@@ -242,6 +297,7 @@ std::vector<LinkId> Readings::read_reachability(NodeId self, SteadyTime now, boo
                                                 const Report& report) {
   std::vector<LinkId> links;
   ReachabilityRead reading;
+  knet_addresses_.clear();
   for (const NodeId id : configured_) {
     const auto stranger = strangers_.find(id);
     if (id == self || (stranger != strangers_.end() && !stranger->second.may_try(now, urgent))) {
@@ -252,6 +308,8 @@ std::vector<LinkId> Readings::read_reachability(NodeId self, SteadyTime now, boo
       for (auto& [number, link] : reachability->links) {
         link.transport = link_transports_.at(number);
         links.emplace_back(id, number);
+        knet_addresses_[{id, number}] = link.remote_address;
+        knet_addresses_[{self, number}] = link.local_address;
       }
       reading.nodes.emplace(id, *std::move(reachability));
     } else {
@@ -262,43 +320,40 @@ std::vector<LinkId> Readings::read_reachability(NodeId self, SteadyTime now, boo
   return links;
 }
 
-void Readings::read_statistics(SteadyTime now, SteadyTime until, const Report& report) {
+StatisticsReader& Readings::statistics() {
+  return connected(statistics_, generation_, slow_after(timing_));
+}
+
+void Readings::read_statistics(When when, SteadyTime until, const Report& report) {
+  const SteadyTime now = when.now;
   Totem totem{.records_pauses = false};
   if (StatisticsReader::can_read(generation_)) {
-    StatisticsReader& statistics = connected(statistics_, generation_);
-    totem = groups_.totem ? statistics.totem() : statistics.ring_counters();
+    totem = groups_.totem ? statistics().totem(when) : statistics().ring_counters();
   }
+  cleared_.carry_on(totem);
   if (const auto activity = activity_of(totem)) {
     report(RingActivityRead{.activity = *activity});
   }
   if (groups_.totem) {
-    // A reading on a connection of its own would read all settings again, while corosync is busy.
-    if (!settings_ || !afresh_.contains(Source::cmap)) {
-      settings_ = connected(configuration_).settings();
+    totem.settings = configuration_->settings();
+    if (!totem.settings.crypto && generation_ != Generation::v2 && statistics_) {
+      if (const auto encrypts = statistics_->encrypts(now)) {  // a first reading cannot tell
+        unconfigured_crypto_ = default_crypto(*encrypts);
+      }
+      totem.settings.crypto = unconfigured_crypto_;
+    } else {
+      unconfigured_crypto_.reset();
     }
-    totem.settings = *settings_;
-    totem.settings.crypto = crypto_in_force(totem.settings.crypto, now);
-    if (statistics_ && connected(configuration_).may_list_clients()) {
-      totem.queued = statistics_->queued(clients_, now);
+    if (clients_ && statistics_ && configuration_->may_list_clients()) {
+      totem.queued = statistics_->queued(*clients_, now);
     }
     report(TotemRead{.totem = std::move(totem)});
   }
   if (has_links_ && has_statistics_map(generation_)) {
-    report(LinkStatisticsRead{
-        .links =
-            connected(statistics_, generation_).links(links_, least_of(links_.size()), until)});
+    auto links = statistics().links(links_, least_of(links_.size(), timing_), until, when);
+    cleared_.carry_on(links);
+    report(LinkStatisticsRead{.links = std::move(links)});
   }
-}
-
-std::optional<Crypto> Readings::crypto_in_force(const std::optional<Crypto>& configured,
-                                                SteadyTime now) {
-  if (generation_ == Generation::v2) {  // it cannot change, but a reload may hide it
-    unconfigured_crypto_ = unconfigured_crypto_ ? unconfigured_crypto_ : configured;
-  } else if (const auto encrypts = statistics_ ? statistics_->encrypts(now) : std::nullopt) {
-    unconfigured_crypto_ =
-        default_crypto(*encrypts);  // the first reading of a connection cannot tell
-  }
-  return configured ? configured : unconfigured_crypto_;
 }
 
 void Readings::give_up(Source source, Drain::EndedBy ended_by) {
@@ -312,6 +367,8 @@ void Readings::give_up(Source source, Drain::EndedBy ended_by) {
       break;
     case Source::cfg:
       drain(cfg_, ended_by);
+      break;
+    case Source::kernel:
       break;
   }
 }

@@ -19,10 +19,12 @@
 #include "watch/attempts.h"
 #include "watch/call.h"
 #include "watch/cfg_reader.h"
+#include "watch/cleared_counters.h"
 #include "watch/configuration_reader.h"
 #include "watch/drain.h"
 #include "watch/generation.h"
 #include "watch/host_lookup.h"
+#include "watch/next_start.h"
 #include "watch/statistics_reader.h"
 #include "watch/votequorum_reader.h"
 
@@ -32,6 +34,9 @@ namespace corosync_exporter::watch {
 struct Groups {
   bool links = true;
   bool totem = true;
+  bool client_queues = true;
+  bool machine = false;  // corosync's sockets and its file, which only a real one has
+  std::optional<std::string> config_file{};  // as in config::Search
 };
 
 // What to read, according to the callbacks so far.
@@ -48,6 +53,9 @@ struct Request {
   // sync, which a quorum device may delay by 30 s. Meanwhile corosync checks them again and again
   // at realtime priority, and uses a whole core. So these calls must not be made.
   bool syncing = false;
+  bool is_in_trouble = false;                  // see Pace::in_trouble
+  bool is_client_behind = false;               // according to the kernel
+  std::shared_ptr<const config::File> file{};  // null: none is compared
 };
 
 class Readings {
@@ -90,15 +98,16 @@ class Readings {
   [[nodiscard]] Attempts& attempts(model::Source source);
   void read_votequorum(const Request& request, const Report& report);
   void read_cmap(const Request& request, const Report& report);
+  [[nodiscard]] config::Observed observe();
+  void compare_file(const Request& request, const Report& report);
   void locate(model::DeviceConfiguration& device);
   void read_cfg(SteadyTime now, bool urgent, const Report& report);
   // Returns the links to the other nodes. REQUIRES: `cfg_` is connected.
   [[nodiscard]] std::vector<model::LinkId> read_reachability(model::NodeId self, SteadyTime now,
                                                              bool urgent, const Report& report);
   // If there are many links, reads those for which there is time until `until`.
-  void read_statistics(SteadyTime now, SteadyTime until, const Report& report);
-  [[nodiscard]] std::optional<model::Crypto> crypto_in_force(
-      const std::optional<model::Crypto>& configured, SteadyTime now);
+  void read_statistics(When when, SteadyTime until, const Report& report);
+  [[nodiscard]] StatisticsReader& statistics();
   void give_up(model::Source source, Drain::EndedBy ended_by = Drain::EndedBy::corosync);
   template <class Reader, class... More>
   Reader& connected(std::unique_ptr<Reader>& reader, More... more);
@@ -127,10 +136,16 @@ class Readings {
   // Results of one reading that the next one needs
   bool has_links_ = false;  // only knet has statistics of links
   std::vector<std::string> link_transports_;
+  std::optional<model::Votes> votes_;
+  std::optional<model::NodeId> self_;
+  std::map<model::LinkId, std::string> knet_addresses_;
+  model::Shared<config::InForce> in_force_;
+  std::shared_ptr<const config::File> looked_for_;  // by `configuration_`
+  NextStartCache next_start_;
+  ClearedCounters cleared_;
   HostLookup device_host_;
-  ClientQueues clients_;
+  std::optional<ClientQueues> clients_;  // while a client is behind
   bool is_device_here_ = false;
-  std::optional<model::Settings> settings_;
   std::optional<model::Crypto> unconfigured_crypto_;  // in force if the configuration does not say
   std::vector<model::NodeId> configured_;             // nodes in the nodelist
   std::vector<model::LinkId> links_;                  // to the other nodes

@@ -50,7 +50,8 @@ void put(std::map<Kind, std::uint64_t>& counters, Kind kind, std::optional<std::
 }  // namespace
 
 std::map<LinkId, LinkStatistics> StatisticsReader::links(std::span<const LinkId> ids,
-                                                         std::size_t least, SteadyTime until) {
+                                                         std::size_t least, SteadyTime until,
+                                                         When when) {
   std::erase_if(links_,
                 [&](const auto& link) { return !std::ranges::binary_search(ids, link.first); });
   const auto is_gone = [&](const auto& link) { return !links_.contains(link.first); };
@@ -64,7 +65,7 @@ std::map<LinkId, LinkStatistics> StatisticsReader::links(std::span<const LinkId>
     if (!has_time && links_.contains(id)) {
       continue;
     }
-    if (auto link = this->link(id)) {
+    if (auto link = this->link(id, when)) {
       links_[id] = *std::move(link);
     } else {
       links_.erase(id);
@@ -77,36 +78,63 @@ std::map<LinkId, LinkStatistics> StatisticsReader::links(std::span<const LinkId>
   return links_;
 }
 
-std::optional<LinkStatistics> StatisticsReader::link(LinkId id) {
+std::optional<LinkStatistics> StatisticsReader::link(LinkId id, When when) {
+  const SteadyTime now = when.now;
   const std::string prefix = link_prefix(id);
+  const auto read = [&](const std::string& key) { return cmap_.number(prefix + key); };
+  const auto known = links_.find(id);
+  LinkStatistics link = known != links_.end() ? known->second : LinkStatistics{};
   const SteadyTime begin = current_moment().steady;
-  const auto downs = cmap_.number(prefix + "down_count");
-  const auto ups = cmap_.number(prefix + "up_count");
+  const auto downs = read("down_count");
+  const bool is_slow_due = known == links_.end() || cleared_.contains(id) || downs != link.downs ||
+                           now - traffic_read_[id] >= slow_after_;
+  const auto is_due = [&](std::string_view key) { return when.is_due(pace_of(key), is_slow_due); };
+  // A link that is up cannot come up again before it has gone down.
+  const auto ups =
+      is_due("up_count") || link.ups != link.downs || link.ups == 0 ? read("up_count") : link.ups;
   if (!downs || !ups) {
     return std::nullopt;
   }
+  link.downs = *downs;
+  link.ups = *ups;
   // While a network card cannot send, knet repeats the packet every 12.5 ms. It then holds a lock
   // for which corosync waits at each of these calls. So do not make the others, and rather give up
   // their values than keep them for long.
-  const auto known = links_.find(id);
   if (known != links_.end() && current_moment().steady - begin > usual_) {
-    const bool is_old = begin - traffic_read_[id] > WholeReadings::every;
-    LinkStatistics link = is_old ? LinkStatistics{} : known->second;
-    link.downs = *downs;
-    link.ups = *ups;
-    return link;
+    const bool is_old = now - traffic_read_[id] > WholeReadings::every;
+    return is_old ? LinkStatistics{.downs = *downs, .ups = *ups} : link;
   }
-  const auto read = [&](const std::string& key) { return cmap_.number(prefix + key); };
-  LinkStatistics link{.downs = *downs, .ups = *ups, .traffic = traffic_[id].refresh(read, begin)};
-  traffic_read_[id] = begin;
+  if (is_due("traffic")) {
+    link.traffic = traffic_[id].refresh(read, now);
+    traffic_read_[id] = now;
+    cleared_.erase(id);
+  }
   // Before the first sample the minimum is 2^32-1 and the rest 0.
-  const bool had_samples = known != links_.end() && known->second.latency;
-  const auto latency = cmap_.duration<microseconds>(prefix + "latency_ave");
-  if ((had_samples && latency > 0us) || read("latency_samples").value_or(0) > 0) {
-    link.latency = latency;
+  const auto latency =
+      is_due("latency_ave") ? cmap_.duration<microseconds>(prefix + "latency_ave") : link.latency;
+  const bool has_samples =
+      (link.latency && latency > 0us) || read("latency_samples").value_or(0) > 0;
+  link.latency = has_samples ? latency : std::nullopt;
+  if (!has_samples) {
+    link.latency_max.reset();
+  } else if (is_due("latency_max") || link.latency_max < latency) {
     link.latency_max = cmap_.duration<microseconds>(prefix + "latency_max");
   }
   return link;
+}
+
+// Clearing the counters of knet clears those of totem, too.
+void StatisticsReader::look_for_clearing(std::optional<std::uint64_t> tokens) {
+  if (tokens < std::exchange(tokens_, tokens)) {
+    for (const auto& [id, link] : links_) {
+      cleared_.insert(id);
+    }
+  }
+}
+
+// Only knet adds these keys.
+bool StatisticsReader::runs_knet() {
+  return generation_ != Generation::v2 && cmap_.number("stats.knet.handle.tx_crypt_packets");
 }
 
 std::optional<std::uint64_t> StatisticsReader::totem_counter(std::string_view key) {
@@ -121,16 +149,22 @@ Totem StatisticsReader::ring_counters() {
   Totem totem{.lag = lag()};
   put(totem.entered, TotemPhase::operational, totem_counter("operational_entered"));  // first
   put(totem.transmitted, TotemMessage::join, totem_counter("memb_join_tx"));
-  put(totem.received, TotemMessage::token, totem_counter("orf_token_rx"));
+  look_for_clearing(totem_counter("orf_token_rx"));
+  put(totem.received, TotemMessage::token, tokens_);
   totem.network_fault = totem_counter("firewall_enabled_or_nic_failure").value_or(0) != 0;
   return totem;
 }
 
-Totem StatisticsReader::totem() {
+Totem StatisticsReader::totem(When when) {
   const bool is_v2 = generation_ == Generation::v2;
   const std::string ipc_prefix = is_v2 ? "runtime.connections." : "stats.ipcs.global.";
-  counters_.refresh([this](std::string_view key) { return totem_counter(key); },
-                    current_moment().steady);
+  counters_.refresh(
+      [&](std::string_view key) {
+        return key == "active" || key == "closed" ? cmap_.number(ipc_prefix + std::string{key})
+                                                  : totem_counter(key);
+      },
+      when);
+  look_for_clearing(counters_.at("orf_token_rx"));
   const auto duration = [this](std::string_view key) {
     const auto count = counters_.at(key);
     return count ? std::optional{milliseconds{*count}} : std::nullopt;
@@ -142,8 +176,8 @@ Totem StatisticsReader::totem() {
               .token_hold = duration("avg_token_workload"),
               .backlog_messages = counters_.at("avg_backlog_calc"),
               .pauses = pauses(),
-              .ipc_connections = cmap_.number(ipc_prefix + "active"),
-              .ipc_closed = cmap_.number(ipc_prefix + "closed")};
+              .ipc_connections = counters_.at("active"),
+              .ipc_closed = counters_.at("closed")};
   totem.records_pauses = records_pauses();
   totem.lag = lag();
   if (is_v2 && !totem.retransmits) {  // in its first 1.5 s, it has only these keys, all set to 0

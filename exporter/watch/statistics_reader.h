@@ -13,10 +13,12 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string_view>
 #include <vector>
 
+#include "base/clock.h"
 #include "model/cluster_state.h"
 #include "watch/call.h"
 #include "watch/client_queues.h"
@@ -30,11 +32,12 @@ namespace corosync_exporter::watch {
 class StatisticsReader {
  public:
   // `usual`: if the first two calls for a link take longer, the others are left out.
-  // REQUIRES: can_read(generation).
-  StatisticsReader(Calls& calls, Generation generation,
+  // `slow_after`: see pace.h. REQUIRES: can_read(generation).
+  StatisticsReader(Calls& calls, Generation generation, Duration slow_after = {},
                    std::chrono::milliseconds usual = std::chrono::milliseconds{10})
       : cmap_{calls, generation == Generation::v2 ? CMAP_MAP_ICMAP : CMAP_MAP_STATS},
         generation_{generation},
+        slow_after_{slow_after},
         usual_{usual} {}
 
   [[nodiscard]] static bool can_read(Generation generation) {
@@ -48,10 +51,11 @@ class StatisticsReader {
   // long, only `downs` and `ups` are new, and after a minute the rest is unknown. Links that have
   // no values yet are always read.
   [[nodiscard]] std::map<model::LinkId, model::LinkStatistics> links(
-      std::span<const model::LinkId> ids, std::size_t least, SteadyTime until);
+      std::span<const model::LinkId> ids, std::size_t least, SteadyTime until,
+      When when = {current_moment().steady});
 
   // Without the settings, which ConfigurationReader reads.
-  [[nodiscard]] model::Totem totem();
+  [[nodiscard]] model::Totem totem(When when = {current_moment().steady});
   [[nodiscard]] auto queued(ClientQueues& clients, SteadyTime now) {
     return clients.read(cmap_, now);
   }
@@ -62,10 +66,13 @@ class StatisticsReader {
   // until readings show it: a change of the count, or none for two seconds. REQUIRES: corosync 3.
   [[nodiscard]] std::optional<bool> encrypts(SteadyTime now);
 
+  [[nodiscard]] bool runs_knet();
+
   [[nodiscard]] int descriptor() const noexcept { return cmap_.descriptor(); }
 
  private:
-  [[nodiscard]] std::optional<model::LinkStatistics> link(model::LinkId id);
+  [[nodiscard]] std::optional<model::LinkStatistics> link(model::LinkId id, When when);
+  void look_for_clearing(std::optional<std::uint64_t> tokens);
   [[nodiscard]] const std::vector<model::SchedulingPause>& pauses();
   [[nodiscard]] bool records_pauses();
   [[nodiscard]] std::optional<std::uint64_t> totem_counter(std::string_view key);
@@ -73,11 +80,14 @@ class StatisticsReader {
 
   CmapReader cmap_;
   const Generation generation_;
+  const Duration slow_after_;
   const std::chrono::milliseconds usual_;
   std::map<model::LinkId, model::LinkStatistics> links_;  // from the last reading
   std::map<model::LinkId, LinkTraffic> traffic_;
   std::map<model::LinkId, SteadyTime> traffic_read_;
-  TotemCounters counters_;
+  TotemCounters counters_{slow_after_};
+  std::optional<std::uint64_t> tokens_;
+  std::set<model::LinkId> cleared_;                   // perhaps, since their last reading
   model::LinkId last_read_{};                         // node 0 means none
   std::vector<model::SchedulingPause> pauses_;        // from the last reading
   std::optional<std::uint64_t> encrypted_packets_{};  // at the previous reading

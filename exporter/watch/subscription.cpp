@@ -87,13 +87,14 @@ void Subscription::Inbox::add(MakeEvent&& make_event) noexcept {
 
 void Subscription::open(Calls& calls) {
   CmapReader& icmap = cmap_.emplace(calls, CMAP_MAP_ICMAP);
-  if (const Generation generation = find_generation(icmap); has_quorum_model_v1(generation)) {
+  generation_ = find_generation(icmap);
+  if (has_quorum_model_v1(generation_)) {
     cmap_.reset();
     subscribe_to_quorum(calls);
   } else {
     inbox_->membership.emplace();
     // Corosync does not change these keys while it notifies, so it is safe to track them.
-    icmap.track(members_prefix(generation), cmap_member, inbox_.get());
+    icmap.track(members_prefix(generation_), cmap_member, inbox_.get());
     subscribe_to_quorum_v0(calls);
   }
   if (has_provider()) {

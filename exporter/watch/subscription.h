@@ -24,6 +24,7 @@
 #include "model/events.h"
 #include "watch/call.h"
 #include "watch/cmap_reader.h"
+#include "watch/generation.h"
 #include "watch/handle.h"
 #include "watch/membership_tracker.h"
 
@@ -42,6 +43,8 @@ class Subscription {
   // False if corosync reports QUORUM_FREE: no provider is configured, and votequorum refuses
   // connections.
   [[nodiscard]] bool has_provider() const noexcept { return quorum_type_ == QUORUM_SET; }
+
+  [[nodiscard]] Generation generation() const noexcept { return generation_; }
 
   // Readable when dispatch() has something to do. quorum's is the first. Empty before open() has
   // connected.
@@ -99,6 +102,7 @@ class Subscription {
   void subscribe_to_votequorum(Calls& calls);
 
   std::unique_ptr<Inbox> inbox_ = std::make_unique<Inbox>();  // outlives the handles below
+  Generation generation_ = Generation::v2;
   std::uint32_t quorum_type_ = QUORUM_FREE;
   Connection<quorum_finalize> quorum_;
   Connection<votequorum_finalize> votequorum_;

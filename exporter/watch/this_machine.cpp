@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The kernel's routes tell whether an address is local: connect(2) on a datagram socket only looks
-// one up. getifaddrs(3) would need a netlink socket, which the service may not open. bind(2) alone
+// one up. getifaddrs(3) would need a netlink socket, which a sandbox may forbid. bind(2) alone
 // proves nothing, because many clusters set ip_nonlocal_bind for their floating addresses.
 #include "watch/this_machine.h"
 

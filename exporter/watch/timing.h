@@ -9,6 +9,7 @@ namespace corosync_exporter::watch {
 struct Timing {
   std::chrono::milliseconds poll_interval = std::chrono::seconds{5};
   std::chrono::milliseconds stale_after = std::chrono::seconds{15};
+  bool has_slow_pace = false;  // otherwise each poll reads all keys (pace.h)
 
   // ---- One call ----
   // A call that waits for longer is cancelled, and its connection ends with it: corosync may spin

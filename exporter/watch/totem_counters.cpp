@@ -4,42 +4,34 @@
 #include <array>
 #include <utility>
 
+#include "model/settlement.h"
+
 namespace corosync_exporter::watch {
-namespace {
 
-// The names in corosync's exec/stats.c; exec/totemsrp.c says when each moves.
-constexpr auto independent_keys = std::to_array<std::string_view>(
-    {"orf_token_tx", "orf_token_rx", "memb_merge_detect_tx", "memb_merge_detect_rx", "memb_join_rx",
-     "memb_commit_token_rx", "mcast_tx", "mcast_rx", "mcast_retx", "token_hold_cancel_tx",
-     "token_hold_cancel_rx", "rx_msg_dropped", "mtt_rx_token", "avg_token_workload",
-     "avg_backlog_calc", "firewall_enabled_or_nic_failure"});
-
-// These move only between memb_state_gather_enter, which sends a join, and
-// memb_state_operational_enter.
-constexpr auto keys_of_forming = std::to_array<std::string_view>(
-    {"memb_commit_token_tx", "gather_entered", "commit_entered", "recovery_entered",
-     "operational_token_lost", "gather_token_lost", "commit_token_lost", "recovery_token_lost",
-     "consensus_timeouts"});
-
-}  // namespace
-
-void TotemCounters::refresh(const Read& read, SteadyTime now) {
+void TotemCounters::refresh(const Read& read, When when) {
+  const SteadyTime now = when.now;
   // If a call fails, the next reading is a whole one.
   const bool was_forming = std::exchange(may_be_forming_, true);
   // In this order, a ring that is counted has all of its joins counted, too.
   const bool has_formed = update("operational_entered", read);
   const bool has_joined = update("memb_join_tx", read);
-  for (const std::string_view key : independent_keys) {
-    update(key, read);
-  }
+  const auto tokens = values_["orf_token_rx"];
+  update("orf_token_rx", read);
+  const bool was_cleared = at("orf_token_rx") < tokens;
+  const bool is_whole =
+      whole_.is_due(now) || was_cleared || was_forming || has_formed || has_joined;
+  const bool is_slow_due = is_whole || now - slow_read_ >= slow_after_;
   bool has_moved = false;
-  if (whole_.is_due(now) || was_forming || has_formed || has_joined) {
-    for (const std::string_view key : keys_of_forming) {
+  for (const auto& [key, pace] : totem_paces) {
+    if (pace == Pace::while_forming && is_whole) {
       has_moved = update(key, read) || has_moved;
+    } else if (when.is_due(pace, is_slow_due)) {
+      update(key, read);
     }
   }
+  slow_read_ = is_slow_due ? now : slow_read_;
   // After a ring, the joins may belong to the next one. One more reading shows that.
-  is_unfinished_ = !has_formed && (is_unfinished_ || has_joined);
+  is_unfinished_ = model::is_forming(is_unfinished_, has_joined, has_formed);
   may_be_forming_ = is_unfinished_ || has_joined || has_moved;
 }
 

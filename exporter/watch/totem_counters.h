@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Totem's statistics, read with two thirds of the calls in calm. Each call wakes corosync, so the
+// Totem's statistics, each read at its pace. Each call wakes corosync, so the
 // counters of forming a ring are read only while totem forms one. What this node receives does not
 // show that, because it may hear nothing, not even itself. But it sends joins first, and it is done
 // when it has entered the operational state.
@@ -14,6 +14,7 @@
 #include <string_view>
 
 #include "base/time.h"
+#include "watch/pace.h"
 #include "watch/whole_readings.h"
 
 namespace corosync_exporter::watch {
@@ -23,7 +24,9 @@ class TotemCounters {
   // Reads a key without its prefix, such as "mcast_tx". Empty if there is none.
   using Read = std::function<std::optional<std::uint64_t>(std::string_view)>;
 
-  void refresh(const Read& read, SteadyTime now);
+  explicit TotemCounters(Duration slow_after = {}) : slow_after_{slow_after} {}
+
+  void refresh(const Read& read, When when);
   // REQUIRES: refresh() has returned, and reads this key.
   [[nodiscard]] std::optional<std::uint64_t> at(std::string_view key) const {
     return values_.at(key);
@@ -34,6 +37,8 @@ class TotemCounters {
   bool update(std::string_view key, const Read& read);
 
   std::map<std::string_view, std::optional<std::uint64_t>> values_;
+  Duration slow_after_;
+  SteadyTime slow_read_{};
   WholeReadings whole_;
   bool is_unfinished_ = false;  // totem has sent joins, and formed no ring since
   bool may_be_forming_ = true;

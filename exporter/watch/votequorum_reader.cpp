@@ -72,7 +72,7 @@ VotesRead VotequorumReader::votes(const std::vector<NodeId>& voters) {
   }
   VotesRead reading{.votes = cluster_votes(*own)};
   for (const NodeId id : voters) {
-    if (const auto found = info(id)) {
+    if (const auto found = id == NodeId{own->node_id} ? own : info(id)) {
       reading.votes.nodes[id] = node_votes(*found);
     }
   }

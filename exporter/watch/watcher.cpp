@@ -26,6 +26,7 @@ Watcher::Watcher(EventLoop& loop, Timing timing, Groups groups, const Logger& lo
                  Chronicle::Publish publish)
     : loop_{loop},
       timing_{timing},
+      config_file_{groups.config_file},
       log_{log},
       chronicle_{timing.stale_after, current_moment(), log, std::move(publish)},
       life_{timing},
@@ -34,10 +35,21 @@ Watcher::Watcher(EventLoop& loop, Timing timing, Groups groups, const Logger& lo
       reread_{loop, [this] { ask({.only_due = true}); }},
       call_check_{loop, [this] { check_calls(); }},
       silence_{loop, [this] { look_for_silence(); }},
+      file_changed_{loop,
+                    [this] {
+                      if (subscription_) {
+                        ask({.urgent = true});
+                      }
+                    }},
       reported_{loop, [this] { take_reports(collector_); }},
       probe_reported_{loop, [this] { take_reports(prober_); }},
       collector_{groups, timing, [this] { reported_.wake(); }},
-      prober_{groups, timing, [this] { probe_reported_.wake(); }} {}
+      prober_{groups, timing, [this] { probe_reported_.wake(); }} {
+  if (groups.machine) {
+    file_.emplace([this] { file_changed_.wake(); });
+    clients_.emplace(loop, state(), [this](Event event) { take_from_kernel(std::move(event)); });
+  }
+}
 
 bool Watcher::stop(std::chrono::milliseconds patience) {
   retry_.cancel();
@@ -45,6 +57,7 @@ bool Watcher::stop(std::chrono::milliseconds patience) {
   reread_.cancel();
   call_check_.cancel();
   silence_.cancel();
+  clients_.reset();
   if (subscription_) {
     for (const int descriptor : subscription_->descriptors()) {
       loop_.remove(descriptor);
@@ -80,6 +93,11 @@ void Watcher::connected(std::unique_ptr<Subscription> subscription) {
   proof_pause_ = timing_.first_proof_after;
   for (const int descriptor : subscription_->descriptors()) {
     loop_.on_readable(descriptor, [this] { receive(); });
+  }
+  if (file_) {
+    file_->follow({.path = config_file_,
+                   .dialect = dialect_of(subscription_->generation()),
+                   .corosync = server_of(subscription_->descriptors().front())});
   }
   life_.subscribed(current_moment().steady);
   take(Connected{.has_provider = subscription_->has_provider()}, current_moment());
@@ -170,6 +188,9 @@ void Watcher::finished(const Collector::Done& done) {
   if (done.statistics) {
     seek_proof();
   }
+  if (clients_ && done.began >= polled_at_ && std::exchange(are_clients_due_, false)) {
+    clients_->poll();
+  }
 }
 
 // A proof needs two readings with a token in between. A new connection should not wait a whole poll
@@ -189,6 +210,7 @@ void Watcher::seek_proof() {
 }
 
 void Watcher::lost(const CorosyncError& error) {
+  const Moment noticed = current_moment();
   for (const int descriptor : subscription_->descriptors()) {
     loop_.remove(descriptor);
   }
@@ -196,8 +218,11 @@ void Watcher::lost(const CorosyncError& error) {
   reread_.cancel();
   silence_.cancel();
   busy_told_ = false;
+  if (clients_) {
+    clients_->forget();
+  }
   collector_.end(std::move(subscription_));
-  take(Disconnected{.failure = error.failure()}, current_moment());
+  take(Disconnected{.failure = error.failure()}, noticed);
   retry_after(error.is_refusal() ? End::refused : End::failed);
 }
 
@@ -206,8 +231,11 @@ void Watcher::retry_after(End how) { retry_.start(life_.ended(how, current_momen
 void Watcher::ask(Request request) {
   request.has_provider = subscription_->has_provider();
   request.syncing = is_syncing(state());
+  request.is_in_trouble = chronicle_.is_in_trouble(current_moment().steady);
+  request.file = file_ ? file_->newest() : nullptr;
   if (state().present) {
     request.voters = state().present->voters;
+    request.is_client_behind = state().present->clients && state().present->clients->is_one_behind;
   }
   // In a cluster without a node list, dead nodes are known as voters only.
   request.nodes = request.voters;
@@ -228,6 +256,7 @@ void Watcher::poll() {
   }
   polled_at_ = current_moment().steady;
   probed_ = false;
+  are_clients_due_ = true;
   ask({.statistics = true});
   poll_.start(timing_.poll_interval);
 }
@@ -289,6 +318,15 @@ void Watcher::prove_life() {
       call_check_.start(timing_.call_check_interval);
     }
   }
+}
+
+// A corosync that has just ended has no sockets either.
+void Watcher::take_from_kernel(Event event) {
+  if (std::holds_alternative<ReadingFailed>(event)) {
+    receive();
+  }
+  take(std::move(event), current_moment());
+  chronicle_.publish();
 }
 
 void Watcher::take(Event event, Moment at) {

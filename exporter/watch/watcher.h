@@ -19,8 +19,10 @@
 #include "model/events.h"
 #include "system/event_loop.h"
 #include "watch/chronicle.h"
+#include "watch/client_watch.h"
 #include "watch/collector.h"
 #include "watch/connection_life.h"
+#include "watch/file_watch.h"
 #include "watch/timing.h"
 
 namespace corosync_exporter::watch {
@@ -47,6 +49,12 @@ class Watcher {
   // Whether it still reads more often than usual, to find out if the membership is settled.
   [[nodiscard]] bool seeks_proof() const { return subscription_ && proof_pause_.has_value(); }
 
+  // Whether corosync.conf is still to be compared.
+  [[nodiscard]] bool awaits_file() const {
+    const auto& present = state().present;
+    return present && present->next_start && present->next_start->is_pending;
+  }
+
   // Unsubscribes and ends the threads. Returns false if corosync does not answer within `patience`;
   // then end the process with _exit.
   [[nodiscard]] bool stop(std::chrono::milliseconds patience);
@@ -70,11 +78,13 @@ class Watcher {
   void look_for_silence();
   void wait_for_silence();
   void prove_life();
+  void take_from_kernel(model::Event event);
 
   void take(model::Event event, Moment at);
 
   EventLoop& loop_;
   const Timing timing_;
+  const std::optional<std::string> config_file_;
   const Logger& log_;
 
   Chronicle chronicle_;
@@ -94,6 +104,10 @@ class Watcher {
   Timer silence_;
   SteadyTime silence_due_;  // when `silence_` expires
   bool is_silence_postponed_ = false;
+  std::optional<ClientWatch> clients_;
+  bool are_clients_due_ = false;  // since the last poll
+  Wakeup file_changed_;
+  std::optional<FileWatch> file_;
   Wakeup reported_;
   Wakeup probe_reported_;
   Collector collector_;  // both last, as their threads call wake() above

@@ -19,8 +19,10 @@ class WholeReadings {
 
   // Call it once for each reading. True if the next one would come too late.
   [[nodiscard]] bool is_due(SteadyTime now) {
+    // Each poll is a little late. That must not make the reading before it a whole one.
+    constexpr std::chrono::milliseconds lateness{500};
     const Duration pause = now - std::exchange(last_reading_, now);
-    if (last_whole_ && now + pause - *last_whole_ <= every) {
+    if (last_whole_ && now + pause - *last_whole_ <= every + lateness) {
       return false;
     }
     last_whole_ = now;

@@ -14,7 +14,7 @@ import time
 import traceback
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-BUILD = ROOT / 'build' / 'bench'
+BUILD = ROOT / os.environ.get('BENCHMARK_BUILD', 'build/bench')  # see build-in-release
 EXPORTER = BUILD / 'exporter' / 'corosync-exporter'
 
 sys.path.insert(0, str(ROOT / 'tests' / 'cluster'))
@@ -26,6 +26,7 @@ from waiting import wait_until  # noqa: E402
 
 NODE = 1  # the node that everything runs on
 DISK = '/var/tmp'  # for records; /tmp may be in memory
+REST = 'Not in the document:'  # a paragraph in the text of a part; what follows it is only printed
 
 
 class Failed(Exception):

@@ -15,7 +15,7 @@ PAUSE = 0.05
 
 
 def measure(quick):
-    seconds = 1 if quick else 5
+    seconds, crowds = (1, CROWDS[:1]) if quick else (5, CROWDS)
     cells = {}
     with bench.cluster(1) as cluster:
         work = cluster.directory.parent
@@ -30,13 +30,13 @@ def measure(quick):
             kinds = {name: how | {'tls': tls} for name, how in DAWDLERS.items()}
             for kind, how in (kinds | (HALF_A_HANDSHAKE if tls else {})).items():
                 bench.note(f'crowds: {scheme}, {kind}')
-                cells[kind, scheme] = [_beside(cluster, flags, tls, how, crowd, seconds) for crowd in CROWDS]
+                cells[kind, scheme] = [_beside(cluster, flags, tls, how, crowd, seconds) for crowd in crowds]
     schemes = ('HTTP', 'HTTPS')
     return '\n\n'.join([
         'Slow clients hold connections (addresses × connections of each), and replace those that are closed. Another '
         f'address scrapes a cached page of 256 nodes for {seconds} s, on new connections: median and longest, in ms.',
-        bench.table(['', *(f'{scheme}, {count} × {each}' for scheme in schemes for count, each in CROWDS)], [
-            [kind, *(cell for scheme in schemes for cell in cells.get((kind, scheme), [None] * len(CROWDS)))]
+        bench.table(['', *(f'{scheme}, {count} × {each}' for scheme in schemes for count, each in crowds)], [
+            [kind, *(cell for scheme in schemes for cell in cells.get((kind, scheme), [None] * len(crowds)))]
             for kind in DAWDLERS | HALF_A_HANDSHAKE])])
 
 

@@ -47,6 +47,11 @@ def section(title, text):
     return '\n\n'.join([f'## {title}', *blocks]) + '\n'
 
 
+def missing(path, titles):
+    """The titles for which the document has no section."""
+    return sorted(set(titles) - set(re.findall(r'^## (.*)$', path.read_text(), re.MULTILINE)))
+
+
 def update(path, measured, origin, title, text):
     """Replaces the section `title`, one of the titles in `measured`. Several processes may do that at once."""
     with open(path, 'r+') as file:

@@ -164,11 +164,13 @@ def loss(quick):
 def faults(quick):
     """These faults leave the cores idle, so they run side by side."""
     # {condition: (lap, lap with looks)}
-    laps = {Partition: (10 if quick else 40, 5 if quick else 15), SilentDevice: (30, 30),
-            Freezes: (20 if quick else 40, 20)}
-    results = bench.side_by_side([functools.partial(_on_cluster, condition, *seconds, 1 if quick else 2)
+    laps = {Partition: (40, 15), SilentDevice: (30, 30), Freezes: (40, 20)}
+    turns = 2
+    if quick:
+        laps, turns = dict.fromkeys(laps, (6, 3)), 1
+    results = bench.side_by_side([functools.partial(_on_cluster, condition, *seconds, turns)
                                   for condition, seconds in laps.items()])
-    text = _report_faults(dict(zip(laps, results)))
+    text = _report_faults(turns, dict(zip(laps, results)))
     if None in results:
         raise bench.Failed(text)
     return text
@@ -286,43 +288,43 @@ def _meanwhile(cluster, action, interval, is_watched):
 
 def _report_loss(seconds, alone, watched):
     def spread(turns, node):
-        return f'{min(turn.cpu[node] for turn in turns):.1f} to {max(turn.cpu[node] for turn in turns):.1f}'
+        return min(turn.cpu[node] for turn in turns), max(turn.cpu[node] for turn in turns)
+    spreads = {node: (spread(alone, node), spread(watched, node)) for node in alone[0].cpu}
+    overlap = all(max(low for low, _ in both) <= min(high for _, high in both) for both in spreads.values())
     return '\n\n'.join([
         f'Node {Loss.lossy} loses {Loss.percent} % of its packets, while two nodes send {Loss.messages_a_second} '
-        f'messages a second each. {len(alone)} turns of {seconds} s without exporters alternate with turns with one on '
-        "each node. The table has corosync's CPU time in seconds a minute. The longest request of an exporter took "
-        f'{max(turn.request for turn in watched):.2f} s. ' + _availability(alone, watched),
-        bench.table(['', 'without exporters', 'with exporters', 'medians', 'ratio'], [
-            [f'node {node}', spread(alone, node), spread(watched, node), *_medians(alone, watched, node)]
-            for node in alone[0].cpu])])
+        f"messages a second each. The table has corosync's CPU seconds a minute in {len(alone)} turns of {seconds} s."
+        + (' The ranges overlap, so any effect of the exporters is lost in the noise.' if overlap else ''),
+        bench.table(['', 'without exporters', 'with exporters'], [
+            [f'node {node}', *(f'{low:.1f} to {high:.1f}' for low, high in both)] for node, both in spreads.items()]),
+        bench.REST,
+        f'The longest request of an exporter took {max(turn.request for turn in watched):.2f} s. '
+        + _availability(alone, watched)])
 
 
-def _report_faults(results):
-    rows, all_alone, all_watched = [], [], []
+def _report_faults(turns, results):
+    rows, waits, all_alone, all_watched = [], [], [], []
     for condition, result in results.items():
         if not result:
-            rows.append([condition.title, 'the measurement failed', *[None] * 4])
+            rows.append([condition.title, 'the measurement failed', None])
             continue
         alone, watched = result
         all_alone += alone
         all_watched += watched
         worst = max(alone[0].cpu, key=lambda node: _median(watched, node) / _median(alone, node))
-        rows.append([condition.title, *_medians(alone, watched, worst),
-                     f'{statistics.median(turn.connections for turn in watched):.0f}',
-                     *(f'{max(getattr(turn, name) for turn in watched):.2f} s' for name in ('request', 'connection'))])
+        rows.append([condition.title, _median(alone, worst), _median(watched, worst)])
+        waits.append([condition.title, f'{statistics.median(turn.connections for turn in watched):.0f}',
+                      *(f'{max(getattr(turn, name) for turn in watched):.2f} s' for name in ('request', 'connection'))])
     return '\n\n'.join([
-        "Corosync's CPU time in seconds a minute without and with exporters, in alternating turns, on the node with "
-        'the highest ratio. ' + _availability(all_alone, all_watched),
-        bench.table(['', 'CPU', 'ratio', 'connections a minute', 'longest request', 'longest connect'], rows)])
+        f"Corosync's CPU seconds a minute, on the node with the largest increase. With only {turns} turns, a part of "
+        'that is noise. ' + _availability(all_alone, all_watched),
+        bench.table(['', 'without exporters', 'with exporters'], rows),
+        bench.REST,
+        bench.table(['', 'connections a minute', 'longest request', 'longest connect'], waits)])
 
 
 def _median(turns, node):
     return statistics.median(turn.cpu[node] for turn in turns)
-
-
-def _medians(alone, watched, node):
-    without, beside = _median(alone, node), _median(watched, node)
-    return f'{without:.2f} → {beside:.2f}', f'{beside / without:.2f}'
 
 
 def _availability(alone, watched):

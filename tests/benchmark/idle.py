@@ -28,12 +28,13 @@ def measure(quick):
         tls = _memory_with_tls(cluster)
         times = [_start(cluster) for _ in range(starts)]
     ends = stopping.seconds(quick)
-    return bench.table(['', 'without a record'], [
-        [f'RSS after {requests:,} requests; of it RssAnon', f"{mebibytes(plain['resident'])}; {mebibytes(plain['anonymous'])}"],
-        [f'the same after {_SCRAPES} scrapes with TLS', f"{mebibytes(tls['resident'])}; {mebibytes(tls['anonymous'])}"],
-        [f"corosync's /dev/shm for {connections} connections", mebibytes(shm)],
-        ['from the start to complete metrics, median', f'{statistics.median(times):.0f} ms'],
-        ['from SIGTERM to the end beside slow clients, median', f'{statistics.median(ends) * 1e3:.0f} ms']])
+    return '\n\n'.join([
+        f"Without a record, RSS is {mebibytes(plain['resident'])} after {requests:,} requests, and "
+        f"{mebibytes(tls['resident'])} with TLS. Of that, {mebibytes(plain['anonymous'])} and "
+        f"{mebibytes(tls['anonymous'])} are not shared. Corosync allocates {mebibytes(shm)} in /dev/shm for the "
+        f"exporter's {connections} connections. The metrics are complete {statistics.median(times):.0f} ms after the start.",
+        bench.REST,
+        f'Beside slow clients, the process ends {statistics.median(ends) * 1e3:.0f} ms after SIGTERM (median).'])
 
 
 def _memory_with_tls(cluster):

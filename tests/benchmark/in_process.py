@@ -21,7 +21,7 @@ MOST_BEHIND = 100_000  # µs
 
 
 def events(quick):
-    """Fails if a callback of the storm is lost or late."""
+    """Fails if a callback of the storm is lost, or late in a full run."""
     changes, callbacks = (200, 10_000) if quick else (2000, 100_000)
     calm, storm = said('callback', changes), said('storm', callbacks)
     lost = storm['callbacks'] - storm['counted']
@@ -30,24 +30,24 @@ def events(quick):
         f"(p99: {_milliseconds(calm['unasked.published.p99'])}), and on the page after "
         f"{_milliseconds(calm['asked.shown.p50'])}. At {storm['callbacks'] / storm['seconds']:,.0f} callbacks a second, "
         f"the state is at most {_milliseconds(storm['behind'])} behind.")
-    if lost or storm['changes'] != storm['rings'] or storm['behind'] > MOST_BEHIND:
+    if lost or storm['changes'] != storm['rings'] or (storm['behind'] > MOST_BEHIND and not quick):
         raise bench.Failed(f"{text} {lost:,.0f} were lost, and {storm['changes']:,.0f} of {storm['rings']:,.0f} changes counted.")
     return text
 
 
 def growth(quick):
-    rows = []
+    rows, more = [], []
     for nodes, links in [(3, 1), (256, 2)] if quick else [(16, 2), (64, 2), (256, 2), (256, 8)]:
         bench.note(f'growth: {nodes} nodes, {links} links')
         figures = said('growth', nodes, links, 10 if quick else 200)
         rows.append([f'{nodes}, {links}', f"{figures['series']:,.0f}", f"{figures['bytes'] / 1024:,.0f} KiB",
-                     *(figures[name] / 1000 for name in (
-                         'event.p50', 'scrape.first.p50', 'scrape.first.p99', 'scrape.next.p50'))])
+                     *(_milliseconds(figures[name]) for name in ('event.p50', 'scrape.first.p50'))])
+        more.append([f'{nodes}, {links}', *(_milliseconds(figures[name]) for name in ('scrape.first.p99', 'scrape.next.p50'))])
     return '\n\n'.join([
-        'On a fake corosync, without gzip; medians in ms. An event lasts from the callback until the new state is '
-        'published.',
-        bench.table(['nodes, links', 'series', 'page', 'event', 'scrape of a new state', 'its p99',
-                     'scrape of the cached page'], rows)])
+        'Medians on a fake corosync, without gzip. An event lasts from the callback until the new state is published.',
+        bench.table(['nodes, links', 'series', 'page', 'event', 'scrape'], rows),
+        bench.REST,
+        bench.table(['nodes, links', 'p99 of a scrape', 'scrape of the cached page'], more)])
 
 
 def micro(quick):

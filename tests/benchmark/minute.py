@@ -196,18 +196,19 @@ def _report(pace, our_costs, peer_costs, alone):
     def row(title, name):
         values = [getattr(figures, name) for figures in both]
         return [title, *(f'{figure(value)} ms' for value in values), f'{values[1] / values[0]:.1f}']
+    head = ['', OURS, f'{PEER} {version}'.rstrip(), 'ratio']
     return '\n\n'.join([
-        f'A real Prometheus scrapes every {pace.interval} s, so each scrape meets a new state. Of {NODES} nodes, one '
-        f'has this exporter with its record, one {PEER}, and one none; the roles rotate in {NODES} turns of '
-        f'{pace.seconds} s, each after {pace.warm_up} s of warm-up. Corosync alone used '
+        f'Prometheus scrapes every {pace.interval} s. One node has this exporter with its record, one {PEER}, and one '
+        f'none; the roles rotate in {NODES} turns of {pace.seconds} s. Corosync alone used '
         f'{statistics.fmean(alone) * 60e3 / pace.seconds:.0f} ms a minute; ± is twice the standard error.',
-        bench.table(['', OURS, f'{PEER} {version}'.rstrip(), 'ratio'], [
+        bench.table(head, [
             row('**CPU a minute, with child processes**', 'whole'),
-            row('the same without child processes', 'own'),
-            ['more CPU a minute in corosync', ours.in_corosync(), peer.in_corosync(), ''],
-            ['requests to corosync a minute', f'{ours.requests:,.0f}', 'not counted', ''],
-            ['new connections to corosync a minute', *(f'{figures.connections:.0f}' for figures in both), ''],
-            row('a scrape: median duration, as Prometheus sees it', 'duration'),
-            row('a scrape: median CPU, with child processes', 'scrape_cpu'),
+            row('without child processes', 'own'),
+            ['more CPU in corosync', ours.in_corosync(), peer.in_corosync(), ''],
+            ['requests to corosync', f'{ours.requests:,.0f}', 'not counted', ''],
+            ['new connections to corosync', *(f'{figures.connections:.0f}' for figures in both), ''],
+            row('median scrape', 'duration'),
             ['memory (RSS)', *(bench.mebibytes(figures.resident) for figures in both),
-             f'{peer.resident / ours.resident:.1f}']])])
+             f'{peer.resident / ours.resident:.1f}']]),
+        bench.REST,
+        bench.table(head, [row('a scrape: median CPU, with child processes', 'scrape_cpu')])])

@@ -19,12 +19,18 @@ WAYS = {'gzip, kept connection': ('http', ['Accept-Encoding: gzip']),
 
 
 def measure(quick):
+    if quick:  # the portable program takes minutes to build
+        text = _compare(dict.fromkeys(PROGRAMS, bench.EXPORTER), 1)
+        return f"Debian's build stands in for the portable program. {text}"
     if not shutil.which('micromamba'):
         return 'Not measured: deploy/portable needs micromamba.'
     subprocess.run([bench.ROOT / 'deploy' / 'portable'], stdout=subprocess.DEVNULL, check=True)
-    rounds = 1 if quick else 9
+    return _compare(PROGRAMS, 9)
+
+
+def _compare(programs, rounds):
     with bench.cluster(NODES) as cluster, contextlib.ExitStack() as stack:
-        servers = _start(cluster, stack)
+        servers = _start(cluster, stack, programs)
         costs = {(way, name): [] for way in WAYS for name in PROGRAMS}
         for _ in range(rounds):
             for way, name in costs:
@@ -32,20 +38,20 @@ def measure(quick):
                 costs[way, name].append(_microseconds_of_cpu(cluster, *servers[name, scheme], headers))
         resident = {name: bench.mebibytes(bench.memory(servers[name, 'http'][0])['resident']) for name in PROGRAMS}
     return '\n\n'.join([
-        f'CPU of a request for the cached page, as above; medians of {rounds} rounds of 1 s.',
+        f'CPU of a request for the cached page; medians of {rounds} rounds of 1 s, and of their ratios.',
         bench.table(['', "Debian's build, CPU in µs", 'portable, CPU in µs', 'ratio'],
                     [_row(way, costs[way, 'debian'], costs[way, 'portable']) for way in WAYS]),
-        f"The portable program has {PROGRAMS['portable'].stat().st_size / 1e6:.1f} MB. Its resident memory is "
+        f"The portable program has {programs['portable'].stat().st_size / 1e6:.1f} MB. Its resident memory is "
         f"{resident['portable']}, that of Debian's build {resident['debian']}."])
 
 
-def _start(cluster, stack):
+def _start(cluster, stack, programs):
     """Starts each program with HTTP and with HTTPS. Returns {(name, scheme): (pid, address)}."""
     work = cluster.directory.parent
     pair = Authority(work / 'authority').issue('server', 'rsa:2048')
     (work / 'web.yml').write_text(f'tls_server_config: {{cert_file: {pair.certificate}, key_file: {pair.key}}}\n')
     servers = {}
-    for name, program in PROGRAMS.items():
+    for name, program in programs.items():
         for scheme, flags in (('http', []), ('https', [f'--web.config.file={work}/web.yml'])):
             address = f'127.0.0.1:{10056 + len(servers)}'
             process = stack.enter_context(bench.running(
@@ -62,5 +68,5 @@ def _microseconds_of_cpu(cluster, pid, address, headers):
 
 
 def _row(way, debian, portable):
-    theirs, ours = statistics.median(debian), statistics.median(portable)
-    return [way, theirs, ours, ours / theirs]
+    ratio = statistics.median(ours / theirs for ours, theirs in zip(portable, debian))
+    return [way, statistics.median(debian), statistics.median(portable), ratio]

@@ -48,14 +48,12 @@ def measure(quick):
     file_system = subprocess.run(['findmnt', '--noheadings', '--output=FSTYPE', '--target', bench.DISK],
                                  capture_output=True, text=True).stdout.strip()
     return '\n\n'.join([
-        f'[The record](record.md) is on {file_system}. Exporters with and without it ran on one node for {seconds} s; '
-        'strace timed the syncs of a third.',
+        f"In a calm minute on {file_system}, [the record](record.md) takes {calm['bytes']:.0f} bytes, "
+        f"{calm['syncs']:.1f} syncs and {calm['thread']:.2f} ms of CPU. A change of the membership is on the disk "
+        f'after {figure(statistics.median(delays))} ms (longest of {len(delays)}: {figure(max(delays))} ms).',
+        bench.REST,
         bench.table(['', 'with the record'], [
-            ['a calm minute: syncs; bytes', f"{calm['syncs']:.1f}; {calm['bytes']:.0f}"],
-            ["a calm minute: CPU of the record's thread; difference between the two exporters",
-             f"{calm['thread']:.2f} ms; {calm['more']:+.2f} ms"],
-            [f'from the callback to the end of the sync, in {len(delays)} changes of membership: median; longest',
-             f'{figure(statistics.median(delays))} ms; {figure(max(delays))} ms'],
+            [f'CPU a minute beside an exporter without it, in {seconds} s; mostly noise', f"{calm['more']:+.2f} ms"],
             [f'{starts} starts with a full record in the page cache, until the first page: median; longest',
              _median_and_longest(full, 'answered')],
             ['the same, until the page shows the earlier events', _median_and_longest(full, 'shown')],

@@ -155,6 +155,9 @@ class ClusterCase(unittest.TestCase):
             super(ClusterCase, self).run(result)
             count = len(result.failures) - failures + len(result.errors) - errors
             if count:
+                # First, because a viewer may cut the long logs, and unittest reports only after them.
+                for _, traceback in result.failures[failures:] + result.errors[errors:]:
+                    _tell('the failure', traceback)
                 self.tell_what_was_logged()
             return count
         count = fails()
@@ -200,12 +203,12 @@ class ClusterCase(unittest.TestCase):
     def wait_until_read(self, exporter):
         """Waits until the last reading of each source has succeeded, since the exporter is connected, and it knows
         whether the membership is settled."""
-        sources = 3 if self.CONF.get('provider', True) else 2  # votequorum, cmap and cfg
+        sources = 4 if self.CONF.get('provider', True) else 3  # votequorum, cmap, cfg and kernel
 
         def are_read():
             page = exporter.page()
             are_up = page.series('corosync_exporter_source_up').values()
-            is_judged = sources == 2 or 'corosync_membership_unsettled_seconds' in page.families()
+            is_judged = sources == 3 or 'corosync_membership_unsettled_seconds' in page.families()
             return len(are_up) == sources and all(are_up) and is_judged
         wait_until(are_read, READ_SECONDS, f'the exporter of node {exporter.node} has read all sources')
 

@@ -134,7 +134,7 @@ class MayStopTest(MaintenanceCase):
             self.lab.reload(self.lab.conf())
         self.start_exporters()
         self.wait_for_script(1, ['--strict', '--local'], 0)
-        self.assertIn('not known whether the last reload', self.wait_for_script(2, ['--strict', 'node1'], 3))
+        self.wait_for_script(2, ['--strict', 'node1'], 0)  # its exporter has judged the file
 
         (self.lab.etc(1) / 'corosync.conf').write_text(self.lab.conf().rstrip()[:-1])
         self.assertIn('Missing closing brace', self.wait_for_script(1, ['--strict', '--local'], 3))

@@ -2,8 +2,10 @@
 """A temporary cluster, made by deploy/lab, and the state that corosync's own tools and log report."""
 
 import atexit
+import contextlib
 import dataclasses
 import datetime
+import glob
 import os
 import pathlib
 import re
@@ -141,14 +143,15 @@ class Lab:
         wait_until(lambda: self.run(self.nodes[0], 'corosync-cfgtool', '-R') is not None, SETTLE_SECONDS,
                    'corosync-cfgtool -R succeeds')
 
-    def restart(self, conf):
+    def restart(self, conf, kills=False):
         """Replaces every node's corosync.conf, and restarts all nodes.
 
         Encryption must change this way: if a busy node misses a step of a reload that changes it, the
-        others cannot read its packets until it restarts.
+        others cannot read its packets until it restarts. `kills` is for nodes that may hang, or have ended.
         """
         for node in set(self.nodes) - self._off:
-            self.stop(node)
+            with contextlib.suppress(RuntimeError) if kills else contextlib.nullcontext():
+                (self.kill if kills else self.stop)(node)
         self._configure(dict.fromkeys(self.nodes, conf), self.restart)
         for node in self.nodes:
             self.start(node)
@@ -247,8 +250,9 @@ class Lab:
         root = pathlib.Path(f'/proc/{self.holder(node)}/root')
         # Corosync's black box is directly in /dev/shm, and intentionally stays after corosync exits.
         # So are the files of libqb 1.0.3, which has no directory for each connection.
-        return {f'/{file.relative_to(root)}' for pattern in ('qb-*/*', 'qb-*-re*', 'qb-*-event-*', 'qb-*-control-*')
-                for file in root.glob(f'dev/shm/{pattern}') if not file.is_dir()}
+        # Path.glob would fail if a directory vanishes meanwhile.
+        return {f'/{file}' for pattern in ('qb-*/*', 'qb-*-re*', 'qb-*-event-*', 'qb-*-control-*')
+                for file in glob.glob(f'dev/shm/{pattern}', root_dir=root) if not (root / file).is_dir()}
 
     def shm_files_in_use(self, node):
         """Those of these files that the running corosync has mapped."""
@@ -368,23 +372,23 @@ def corosync_conf(nodes, links=1, *, named=True, names=None, votes=None, provide
     if not provider:
         conf = re.sub(r'^ *provider: .*\n', '', conf, flags=re.MULTILINE)
     if system and IS_COROSYNC_2:
-        conf += _conf_lines({'qb': {key.removeprefix('qb_'): value for key, value in system.items()}}, '')
+        conf += conf_lines({'qb': {key.removeprefix('qb_'): value for key, value in system.items()}}, '')
     elif system:
-        conf += _conf_lines({'system': system}, '')
+        conf += conf_lines({'system': system}, '')
     if log_to_stderr:
         conf = conf.replace('to_stderr: no', 'to_stderr: yes').replace('to_logfile: yes', 'to_logfile: no')
     for subsystem in debug:
-        conf = conf.replace('logging {\n', 'logging {\n' + _conf_lines(
+        conf = conf.replace('logging {\n', 'logging {\n' + conf_lines(
             {'logger_subsys': {'subsys': subsystem, 'debug': 'on'}}, '    '))
     for key, value in (totem or {}).items():
         conf = re.sub(rf'^    {key}: .*\n', '', conf, flags=re.MULTILINE)
         if value is not None:
-            conf = conf.replace('totem {\n', f'totem {{\n    {key}: {value}\n')
+            conf = conf.replace('totem {\n', 'totem {\n' + conf_lines({key: value}, '    '))
     quorum = dict(quorum or {})
     if device:
         # Corosync itself does not check what the device is.
         quorum['device'] = {'model': 'net', **device}
-    return conf.replace('quorum {\n', 'quorum {\n' + _conf_lines(quorum, '    '))
+    return conf.replace('quorum {\n', 'quorum {\n' + conf_lines(quorum, '    '))
 
 
 def entry_of(node, conf):
@@ -396,16 +400,16 @@ def refuses(complaint, **totem):
     """Whether this machine's corosync rejects these totem settings with that message, because it was built
     without a library that they need."""
     with tempfile.NamedTemporaryFile('w', suffix='.conf') as conf:
-        conf.write(_conf_lines({'totem': {'version': 2, **totem}}, ''))
+        conf.write(conf_lines({'totem': {'version': 2, **totem}}, ''))
         conf.flush()
         # This configuration has more errors, but corosync reports this one first.
         done = subprocess.run(['corosync', '-t', '-c', conf.name], capture_output=True, text=True)
     return complaint in done.stdout + done.stderr
 
 
-def _conf_lines(section, indent):
+def conf_lines(section, indent=''):
     return ''.join(
-        f'{indent}{key} {{\n{_conf_lines(value, indent + "    ")}{indent}}}\n'
+        f'{indent}{key} {{\n{conf_lines(value, indent + "    ")}{indent}}}\n'
         if isinstance(value, dict) else f'{indent}{key}: {value}\n'
         for key, value in section.items())
 

@@ -31,12 +31,12 @@ def started(lab, node, conf, host_name=None):
         process.kill()
         process.wait()
         file.write_text(original)
-        # Each corosync leaves megabytes in the node's own /dev/shm.
+        # Each corosync leaves megabytes in the node's own /dev/shm. An exporter may be removing its share now.
         for left in pathlib.Path(f'/proc/{lab.holder(node)}/root/dev/shm').glob('qb-*'):
             if left.is_dir():
-                shutil.rmtree(left)
+                shutil.rmtree(left, ignore_errors=True)
             else:
-                left.unlink()
+                left.unlink(missing_ok=True)
 
 
 def findings(page):

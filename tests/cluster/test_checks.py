@@ -163,6 +163,13 @@ class Vendors(LoneCase):
             with self.subTest(name):
                 self.assertNotIn('warning', self.found(text, WATCHDOG).values())
 
+    def test_a_quorum_device_with_the_watchdog_of_sbd(self):
+        # With a device, crmsh raises it to 5 s above the device's sync_timeout.
+        text = conf(2, totem=self.CRMSH, device=device(votes=1))
+        self.assertEqual(self.found(text, '--fencing.watchdog-timeout=35s'), {})
+        self.assertEqual(self.found(conf(2, device=device(votes=1)), '--fencing.watchdog-timeout=5s'),
+                         {'slower_than_watchdog': 'warning'})
+
     def test_suse_on_azure(self):
         self.assert_no_warning(self.CRMSH | PLAIN | {'token': 30000, 'consensus': 36000, 'transport': 'udpu'},
                                expected_votes=True)
@@ -189,7 +196,8 @@ class Reloads(case.ClusterCase):
         exporter = self.start()
         self.assert_finds(exporter, {})
         self.lab.reload(self.lab.conf(quorum={'last_man_standing': 1, 'wait_for_all': 1}, device=device('lms')))
-        self.assert_finds(exporter, {'will_not_start': 'warning'})
+        # A reload applies neither of the two options.
+        self.assert_finds(exporter, {'will_not_start': 'warning', 'restart_changes': 'warning'})
         self.lab.reload(self.lab.conf())
         self.assert_finds(exporter, {})
 
@@ -215,7 +223,8 @@ class Reloads(case.ClusterCase):
         self.lab.run(1, 'corosync-cfgtool', '-R')
         self.assertNotIn('nodelist.node.0.ring1_addr', self.lab.cmap(1))
         wait_until(lambda: not exporter.status()['configuration']['complete'], case.POLL_SECONDS, 'it has noticed')
-        self.assert_finds(exporter, {})
+        # Both are about the file. There is no single_link.
+        self.assert_finds(exporter, {'will_not_start': 'warning', 'restart_changes': 'warning'})
         self.lab.reload(self.lab.conf())
         wait_until(lambda: exporter.status()['configuration']['complete'], case.POLL_SECONDS, 'it checks again')
 

@@ -1,84 +1,120 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Clients of corosync that stop reading, and clients that come and go while the exporter looks for those."""
+"""Clients of corosync that stop reading, and those that only seem to."""
 
-import shutil
 import signal
-import subprocess
 import sys
+import time
 
 import case
+import clients
 import health
-import traffic
-from waiting import wait_until
+import maintenance
+from stalls import Stopwatch
+from test_record import RecordCase
+from waiting import TimeLimitMissed, wait_until
 
-QUEUED = 'corosync_ipc_queued_messages'
-HOSTILE = '<i>"a\\ b'
+CLIENTS = 'corosync_ipc_clients'
+UNREAD = 'corosync_ipc_unread_seconds'
+WARNING_SECONDS = 12
 
-# Opens and closes a connection without a pause. It crashes a corosync whose keys of all clients are being listed.
-RESTLESS = '''
-import ctypes
-cpg, handle, callbacks = ctypes.CDLL('libcpg.so.4'), ctypes.c_uint64(), (ctypes.c_void_p * 4)()
-print(flush=True)
-while True:
-    if cpg.cpg_initialize(ctypes.byref(handle), callbacks) == 1:
-        cpg.cpg_finalize(handle)
+# Makes socket(AF_NETLINK, …) fail, as RestrictAddressFamilies= does.
+WITHOUT_NETLINK = '''
+import ctypes, errno, os, socket, sys
+seccomp = ctypes.CDLL('libseccomp.so.2')
+seccomp.seccomp_init.restype = ctypes.c_void_p
+allow, refuse, equal = 0x7fff0000, 0x50000 | errno.EAFNOSUPPORT, 4
+rules = ctypes.c_void_p(seccomp.seccomp_init(allow))
+first_is_netlink = (ctypes.c_uint32 * 2)(0, equal)
+argument = (ctypes.c_uint64 * 3)(ctypes.c_uint64.from_buffer(first_is_netlink).value, socket.AF_NETLINK, 0)
+assert seccomp.seccomp_rule_add_array(rules, refuse, seccomp.seccomp_syscall_resolve_name(b'socket'), 1, argument) == 0
+assert seccomp.seccomp_load(rules) == 0
+os.execv(sys.argv[1], sys.argv[1:])
 '''
 
 
-class ClientsTest(case.ClusterCase):
-    NODES = 2
+class FrozenTest(clients.Clients, RecordCase):
+    def test_one_message_that_waits_is_told_and_explains_a_reset(self):
+        deaf = self.script(1, clients.DEAF)
+        before = self.start_connected()
+        self.assertEqual(before.page().value(CLIENTS, service='cpg'), 1)
+        self.assertEqual(before.page().value(UNREAD, service='cpg'), 0)
+        time.sleep(2 * case.POLL_SECONDS)  # until the cluster counts as at rest
 
-    def client(self, *command):
-        started = subprocess.Popen(self.lab.command(1, *command), stdout=subprocess.PIPE)
-        self.addCleanup(started.communicate)
-        self.addCleanup(started.kill)
-        started.stdout.readline()
-        return started
+        self.script(2, clients.DEAF)
+        watch = Stopwatch()
+        warning, = wait_until(lambda: clients.warnings(before), case.READ_SECONDS, 'the page warns')
+        event, = wait_until(lambda: [one for one in self.machine.entries() if one['kind'] == 'client_stuck'],
+                            case.READ_SECONDS, 'the record has the event')
+        self.assert_in_time(watch.seconds(), WARNING_SECONDS, 'the warning')
+        self.assertIn(f'a client of cpg (socket {event["socket"]}) has read none', warning)
+        self.assertRegex(self.lab.run(1, 'ss', '-xp'), rf'ESTAB +1 +0 +\* {event["socket"]} .*pid={deaf.pid},')
+        self.assertGreaterEqual(before.page().value(UNREAD, service='cpg'), 4)
 
-    def stuck_client(self):
-        program = self.work / HOSTILE
-        shutil.copy(traffic.program(), program)
-        stuck = self.client(program, 'traffic', 1, 1)
-        stuck.send_signal(signal.SIGSTOP)
-        return stuck
+        other = self.frozen(1)
+        self.script(2, clients.DEAF)
+        wait_until(lambda: len(clients.warnings(before)) == 2, case.READ_SECONDS, 'a second client is stuck')
+        other.send_signal(signal.SIGCONT)
+        wait_until(lambda: len(clients.warnings(before)) == 1, case.READ_SECONDS, 'it has recovered')
+        self.wait_until_synced(before)
+        self.machine.reset(before)
+        after = self.start()
+        self.assertIn(f'a client of cpg (socket {event["socket"]}) has stopped reading', after.get('/').body)
+        self.assertEqual([(sign['kind'], sign['socket']) for sign in after.status()['last_reset']['before']
+                          if sign['kind'].startswith('client')][0], ('client_stuck', event['socket']))
 
-    def send(self):
-        sender = traffic.Traffic(self.lab, [2], 200, 4000)
-        self.addCleanup(sender.stop)
-        sender.wait_until_joined()
-        return sender
 
-    def test_a_stuck_client_is_named_while_others_come_and_go(self):
-        corosync = self.lab.pid(1)
-        stuck = self.stuck_client()
-        restless = [self.client(sys.executable, '-c', RESTLESS) for _ in range(2)]
-        exporter = self.start_connected_exporter(1, health.OFTEN)
-        sender = self.send()
-        wait_until(lambda: exporter.page().find(QUEUED, process=HOSTILE), case.READ_SECONDS, 'the queue is shown')
-        sender.stop()
-        for client in restless:
-            client.kill()
-            client.wait()
+class ClientsTest(clients.Clients, maintenance.MaintenanceCase):
+    def test_a_stuck_client_speaks_against_the_stop_of_another_node(self):
+        self.start_exporters()
+        self.wait_for_script(3, ['--strict', '--local'], 0)
+        stuck = self.frozen(2)
+        self.reader(1)
+        self.assertIn('note: a client of corosync on node2 does not read',
+                      self.wait_for_script(3, ['--strict', '--local'], 3))
+        self.wait_for_script(2, ['--strict', '--local'], 0)
 
-        def agrees():
-            keys = self.lab.statistics(1, f'stats.ipcs.service2.{stuck.pid}.')
-            queued, = (int(keys[key]) for key in keys if key.endswith('.queued'))
-            return exporter.page().find(QUEUED, process=HOSTILE) == queued
-        wait_until(agrees, case.READ_SECONDS, "the queue is corosync's")
-        warning, = (warning for warning in exporter.status()['warnings'] if warning['kind'] == 'client_stuck')
-        self.assertIn(HOSTILE, warning['message'])
-        page = exporter.get('/').body
-        self.assertIn('runbook#corosyncclientstuck', page)
-        self.assertNotIn('<i>"a', page)
+        self.assertEqual(self.exporters[2].page().value(CLIENTS, service='cpg'), 1)
+        stuck.kill()
+        self.wait_for(self.exporters[2], CLIENTS, 0, service='cpg')
+        self.assertEqual(clients.warnings(self.exporters[2]), [])
 
-        stuck.send_signal(signal.SIGCONT)
-        self.wait_for(exporter, QUEUED, None, case.READ_SECONDS, process=HOSTILE)
-        self.assertEqual([(event['kind'], event['process']) for entry in exporter.status()['changes']
-                          for event in entry['events'] if 'process' in event],
-                         [('client_stuck_over', HOSTILE), ('client_stuck', HOSTILE)])
-        self.assertEqual(self.lab.pid(1), corosync)
+    def test_clients_that_read_raise_no_warning(self):
+        exporter = self.start_connected_exporter(1, '--corosync.poll-interval=100ms')
+        self.assertEqual({service: exporter.page().value(CLIENTS, service=service)
+                          for service in ('cfg', 'cpg')}, {'cfg': 0, 'cpg': 0})
+        reader = self.reader(1)
+        flood = self.send(2, 2000, 100)
+        time.sleep(6)
+        flood.stop()
+
+        slow = self.script(1, clients.SLOW)
+        self.send(2, 20, 100)
+        time.sleep(6)
+        slow.kill()
+
+        begin = time.monotonic()
+        reader.send_signal(signal.SIGSTOP)
+        time.sleep(3)
+        self.assertGreater(exporter.page().value(UNREAD, service='cpg'), 0)
+        reader.send_signal(signal.SIGCONT)
+        if time.monotonic() - begin > 3.8:
+            raise TimeLimitMissed('the pause was longer than planned')
+
+        self.lab.kill(3)
+        self.wait_for(exporter, 'corosync_members', 2)
+        self.lab.start(3)
+        self.wait_for(exporter, 'corosync_members', 3)
+        self.assertEqual(clients.events(exporter), [])
+
+    def test_without_the_kernel_only_the_clients_are_unknown(self):
+        exporter = self.start_exporter(1, health.OFTEN, run_as=(sys.executable, '-c', WITHOUT_NETLINK))
+        self.wait_for(exporter, 'corosync_exporter_source_up', 0, source='kernel')
+        self.wait_for_all_sources(exporter)
+        self.assertEqual(self.assert_agrees(exporter).families() & {CLIENTS, UNREAD}, set())
+        self.assertEqual([(warning['kind'], warning['source']) for warning in exporter.status()['warnings']],
+                         [('source_failing', 'kernel')])
 
 
 if __name__ == '__main__':
-    case.main(built=['cpg_traffic'])
+    case.main('curl', 'ss', 'mkfs.ext4', built=['cpg_traffic'])

@@ -92,27 +92,30 @@ class NotesTest(case.ClusterCase):
 
 
 class OldMembershipTest(case.ClusterCase):
-    """Corosync counts a node that is gone for 23 s, but the token stops at once."""
+    """Corosync counts a node that is gone for 23 s. Its link is down after 2 s, the last token is too old to prove
+    anything after 5 s, and a new ring begins to form after 11 s."""
 
-    CONF = {'totem': {'token': 10000}}
+    CONF = {'totem': {'token': 10000,
+                      'interface': {'linknumber': 0, 'knet_ping_interval': 200, 'knet_ping_timeout': 2000}}}
 
     def setUp(self):
         super().setUp()
         self.exporter = self.start_connected_exporter(1, '--corosync.poll-interval=1s', '--corosync.stale-after=1m')
         self.wait_for_answer(2, 200, 'votes')
 
-    def wait_for_answer(self, node, status, *causes):
+    def wait_for_answer(self, node, status, cause):
         def is_the_answer():
             answer = self.exporter.get(f'/api/v1/may-stop?node={node}')
-            self.assertEqual(answer.status, status)
-            self.assertIn(json.loads(answer.body)['cause'], causes)
+            self.assertEqual((answer.status, json.loads(answer.body)['cause']), (status, cause))
             return True
         wait_until(is_the_answer, FORM_SECONDS, f'the answer about node {node}')
 
     def test_no_yes_while_another_member_is_not_reachable(self):
         self.lab.cut(3)
-        self.wait_for_answer(2, 503, 'no_proof', 'unreachable', 'forming')
-        self.wait_for_answer(3, 503, 'no_proof', 'forming')
+        self.wait_for_answer(2, 503, 'unreachable')
+        self.wait_for_answer(3, 503, 'no_proof')
+        for node in (2, 3):
+            self.wait_for_answer(node, 503, 'forming')
         page = self.exporter.page()
         self.assertEqual(page.value('corosync_members'), 3)
         self.assertIsNone(page.find('corosync_quorate_without_node', node_id='2'))

@@ -62,6 +62,12 @@ class ScriptTest(MaintenanceCase):
             conf.write_text(mistaken)
             self.assertIn(words, self.wait_for_script(1, ['--strict', '--local'], 3))
             self.assertIn('note: the node may not come back', self.wait_for_script(1, ['--local'], 0))
+        conf.write_text(self.lab.conf())
+        self.wait_for_script(1, ['--strict', '--local'], 0)
+        key = self.lab.etc(1) / 'authkey'  # only root can judge it
+        self.addCleanup(key.write_bytes, key.read_bytes())
+        key.write_bytes(b'short')
+        self.assertIn('authkey', self.wait_for_script(1, ['--strict', '--local'], 3))
         self.wait_for_script(2, ['--strict', '--local'], 0)
 
 

@@ -5,6 +5,7 @@
 import functools
 import os
 import resource
+import time
 
 import case
 import lab
@@ -21,7 +22,7 @@ ABSENT_SECONDS = 20
 
 # These families must be the same before, during and after an outage.
 IDENTITY = ('corosync_cluster_info', 'corosync_local_node_id')
-# These must be the same before and during an outage.
+# These must be the same before and during an outage. The three others describe the outage.
 KEPT = case.KEPT_WHILE_UNKNOWN - {'corosync_up', 'corosync_down_seconds', 'corosync_quorum_overdue_seconds'}
 
 
@@ -66,13 +67,20 @@ class OutageTest(case.ClusterCase):
         self.lab.kill(3)
         self.wait_for(exporter, 'corosync_members', 2)
         before = self.assert_agrees(exporter)
+        self.assertEqual(before.value('corosync_down_seconds'), 0)
+        self.assertEqual(before.value('corosync_quorum_overdue_seconds'), 0)
 
+        ended = time.monotonic()
         end(1)
         down = self.wait_for(exporter, 'corosync_up', 0, LOSS_SECONDS)
         self.assert_unknown(down)
         self.assertEqual(exporter.get('/-/ready').status, 503)
         for family in KEPT:
             self.assertEqual(down.series(family), before.series(family), family)
+        self.assertIsNone(down.find('corosync_quorum_overdue_seconds'), 'quorum is not due at once')
+        lasted = wait_until(lambda: exporter.page().find('corosync_down_seconds'), case.NOTICE_SECONDS,
+                            'the time without corosync grows')
+        self.assertLess(lasted, time.monotonic() - ended)
 
         self.lab.start(1)
         self.assert_reconnects(exporter)

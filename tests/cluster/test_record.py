@@ -166,7 +166,7 @@ class BadDiskTest(RecordCase):
         def is_closed():
             try:
                 running.connect().close()
-            except ConnectionError:
+            except ConnectionError:  # one that meets the close itself is reset
                 return True
             return False
         with self.machine.stalled():
@@ -176,6 +176,7 @@ class BadDiskTest(RecordCase):
             os.kill(running.pid, signal.SIGTERM)
             wait_until(is_closed, case.NOTICE_SECONDS, 'the port is closed')
             time.sleep(2)
+            self.assertRaises(ConnectionRefusedError, running.connect)
             self.assertIn('waiting for the disk', running.log())
         wait_until(lambda: os.waitid(os.P_PID, running.pid, os.WEXITED | os.WNOHANG | os.WNOWAIT), RETRY_SECONDS,
                    'the exporter has ended')
@@ -205,7 +206,7 @@ class BadDiskTest(RecordCase):
         with self.machine.full():
             other = self.start_exporter(1, f'{self.machine.flag}-other')
             self.wait_for(other, 'corosync_exporter_storage_up', 0)
-            self.assertIn('No space left on device', other.log())
+            wait_until(lambda: 'No space left on device' in other.log(), case.NOTICE_SECONDS, 'the log says why')
             for _ in every(0.1, 1):
                 self.assertEqual(running.page().value('corosync_exporter_storage_up'), 1)
             running.stop()

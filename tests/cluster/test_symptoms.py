@@ -1,6 +1,9 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""The events that explain an incident, caused on a real cluster: each is in the timeline, the log and the record."""
+"""The events that explain an incident, caused on a real cluster: each is in the timeline, the log and the record.
+
+Each test first finds its fault in corosync's log. So a failure shows whether the fault did not happen, or the exporter
+missed it."""
 
 import json
 import pathlib
@@ -14,8 +17,29 @@ from waiting import wait_until
 
 OFTEN = '--corosync.poll-interval=500ms'
 
+# In corosync's log.
+TOKEN_LOST = 'A processor failed'
+NEW_RING = 'A new membership'
+NO_GOODBYE = 'Failed to receive the leave message'
+RETRANSMITS = 'Retransmit List'
+
 
 class SymptomsCase(case.ClusterCase):
+    CONF = {'log_to_stderr': True}  # a reload can drop lines of the log file
+
+    def skip_logs(self):
+        """logged() then ignores all earlier lines."""
+        self._log_starts = {node: self.lab.log_end(node) for node in self.lab.nodes}
+
+    def logged(self, node, words):
+        """The lines of the node's corosync with these words."""
+        return [line.text for line in self.lab.log(node, self._log_starts[node], (words.encode(),))]
+
+    def wait_until_logged(self, nodes, words, times=1):
+        """Waits until the corosync of one of the nodes has logged the words. Returns that node."""
+        return wait_until(lambda: next((node for node in nodes if len(self.logged(node, words)) >= times), None),
+                          case.RETURN_SECONDS, f'the fault happens: a corosync of {nodes} logs "{words}"')
+
     def start(self, node, *flags):
         path = pathlib.Path(tempfile.mkdtemp(dir=self.work))
         started = self.start_connected_exporter(node, f'--storage.path={path}', *flags)
@@ -42,41 +66,59 @@ class SymptomsCase(case.ClusterCase):
 
 class TokenTest(SymptomsCase):
     # With the lab's short timeouts, a busy machine loses tokens by itself.
-    CONF = {'totem': {'token': 2000, 'consensus': 6000}}
+    CONF = SymptomsCase.CONF | {'totem': {'token': 2000, 'consensus': 6000}}
 
     def test_a_crash_and_a_clean_stop_differ(self):
         exporter = self.start(1)
+        self.skip_logs()
         self.lab.stop(3)
+        self.wait_until_logged([1], 'Members left: 3')
+        self.assertEqual(self.logged(1, TOKEN_LOST) + self.logged(1, NO_GOODBYE), [], 'the stop was not clean')
         clean = self.wait_for_event(exporter, 'departure_observed', 'observed before nodes left')
         self.assertEqual((clean['nodes'], clean['token_lost'], clean['consensus_timed_out']),
                          ([{'id': 3, 'name': 'node3'}], False, False))
 
         self.lab.kill(2)
+        self.wait_until_logged([1], TOKEN_LOST)
+        self.wait_until_logged([1], NO_GOODBYE)
         crash = wait_until(lambda: self.events(exporter, 'departure_observed')[1:], case.RETURN_SECONDS,
                            'node 2 has left')[0]
         self.assertEqual((crash['nodes'][0]['id'], crash['token_lost'], crash['consensus_timed_out']), (2, True, True))
         self.assertIsNot(crash.get('links_down'), False)  # unknown if the reading came late
 
     def test_a_pause_that_the_ring_survives_is_a_pause_here_and_a_lost_token_there(self):
-        paused, other = self.start(2, OFTEN), self.start(1, OFTEN)
+        exporters = {node: self.start(node, OFTEN) for node in self.lab.nodes}
+        # While a ring forms, there is no token to lose.
+        self.wait_for(exporters[1], 'corosync_membership_unsettled_seconds', 0)
+        self.skip_logs()
         self.lab.freeze(2)
         begun = time.monotonic()
-        self.wait_for_event(other, 'token_lost', 'token lost')
+        # Both timers end at nearly the same time. A node that first gets the other's join cancels its own, and loses
+        # no token.
+        loser = self.wait_until_logged([1, 3], TOKEN_LOST)
         least = time.monotonic() - begun
         self.lab.thaw(2)
-        pause = self.wait_for_event(paused, 'scheduling_pause', 'corosync got no CPU time')
+        self.wait_until_logged([2], 'was not scheduled')
+        self.wait_until_logged([loser], NEW_RING)
+        self.assertEqual(self.logged(loser, 'Members left'), [], 'the ring did not survive')
+
+        self.wait_for_event(exporters[loser], 'token_lost', 'token lost')
+        pause = self.wait_for_event(exporters[2], 'scheduling_pause', 'corosync got no CPU time')
         self.assertGreater(pause['lasted_seconds'], least)
-        self.assertEqual(self.events(other, 'nodes_left'), [])
+        self.assertEqual(self.events(exporters[loser], 'nodes_left'), [])
 
     def test_each_reload_is_an_event(self):
         exporter = self.start(1, OFTEN)
+        self.skip_logs()
         self.lab.reload(self.lab.conf())
+        self.wait_until_logged([1], 'Config reload requested')
         self.wait_for_event(exporter, 'reloaded', 'corosync reloaded its configuration')
         conf = self.lab.etc(1) / 'corosync.conf'
         self.addCleanup(self.lab.reload, self.lab.conf())
         conf.write_text(self.lab.conf() + 'unclosed {\n')
         for count in (1, 2):
             self.lab.run(2, 'corosync-cfgtool', '-R')
+            self.wait_until_logged([1], 'Unable to reload config file', count)
             self.wait_for_event(exporter, 'reload_failed', 'could not apply the new corosync.conf')
             wait_until(lambda: len(self.events(exporter, 'reload_failed')) == count, case.NOTICE_SECONDS,
                        f'the timeline has {count} failed reloads')
@@ -87,7 +129,9 @@ class TokenTest(SymptomsCase):
         senders = traffic.Traffic(self.lab, [1, 3], 100, 900)
         self.addCleanup(senders.stop)
         senders.wait_until_joined()
+        self.skip_logs()
         self.lab.lose(2, 10)
+        self.wait_until_logged([1, 3], RETRANSMITS, 10)
         sender = wait_until(lambda: next((each for each in exporters if self.events(each, 'retransmits')), None),
                             case.READ_SECONDS, 'a sender reports retransmits')
         self.lab.lose(2, 0)
@@ -98,7 +142,7 @@ class TokenTest(SymptomsCase):
 
 
 class LostLargePacketsTest(SymptomsCase):
-    CONF = {'totem': lab.UDPU}
+    CONF = SymptomsCase.CONF | {'totem': lab.UDPU}
 
     def test_the_sender_warns_while_it_lasts(self):
         exporter = self.start_connected_exporter(1, OFTEN)
@@ -110,7 +154,9 @@ class LostLargePacketsTest(SymptomsCase):
         senders.wait_until_joined()
         self.assertFalse(warns())
         rule = ('INPUT', '-i', 'link0', '-m', 'length', '--length', '1000:', '-j', 'DROP')
+        self.skip_logs()
         self.lab.run(2, 'iptables', '-A', *rule)
+        self.wait_until_logged([1], RETRANSMITS)
         wait_until(warns, case.READ_SECONDS, 'the sender warns')
         self.assertIn('runbook#corosyncretransmits', exporter.get('/').body)
         self.lab.run(2, 'iptables', '-D', *rule)
@@ -125,22 +171,29 @@ class StuckSyncTest(SymptomsCase):
         time.sleep(3)  # a reading just after a ring proves nothing
         # The token and the messages that form a ring are shorter, the first message of the sync is longer.
         self.lab.run(2, 'iptables', '-A', 'INPUT', '-i', 'link0', '-m', 'length', '--length', '400:', '-j', 'DROP')
+        self.skip_logs()
         self.lab.start(3)
-        self.wait_for_event(exporter, 'sync_stuck', 'its sync does not end', case.READ_SECONDS)
+        self.wait_until_logged([1], 'Members joined: 3')
+        try:
+            self.wait_for_event(exporter, 'sync_stuck', 'its sync does not end', case.READ_SECONDS)
+        finally:
+            self.assertEqual(self.logged(1, 'Completed service synchronization'), [], 'the sync was not stuck')
         self.assertEqual(exporter.page().value('corosync_members'), 2)
 
 
 class FlapTest(SymptomsCase):
     NODES = 2
     LINKS = 2
-    CONF = {'totem': {'token': 2000}}
+    CONF = SymptomsCase.CONF | {'totem': {'token': 2000}}
 
     def test_a_flap_between_two_readings_is_an_event(self):
         exporter = self.start(1, '--corosync.poll-interval=20s', '--corosync.stale-after=60s')
 
         def is_connected():
             return self.lab.reachable(1)[2][1].connected
+        self.skip_logs()
         self.lab.cut(2, 1)
+        self.wait_until_logged([1], 'host: 2 link: 1 is down')
         wait_until(lambda: not is_connected(), case.NOTICE_SECONDS, 'link 1 is down')
         self.lab.heal(2, 1)
         wait_until(is_connected, case.NOTICE_SECONDS, 'link 1 is up')

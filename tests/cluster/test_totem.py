@@ -211,8 +211,8 @@ class TotemTest(health.HealthCase):
 
         def make_only_their_calls():
             (all_of_it, links_off, totem_off, both_off), cfg = zip(*readings())
-            # A reading of cfg asks for the local node id, and for the links to each other node.
-            self.assertEqual(cfg, (3, 1, 3, 1))
+            # A reading of cfg asks for the links to each other node, or else for the local node id.
+            self.assertEqual(cfg, (2, 1, 2, 1))
             self.assertLess(both_off - 4, 10)  # four calls prove that the ring works
             # In calm, each of the four links takes 14 to 19 of its 29 keys, and totem 17 to 22 more of its 32.
             for of_links in (all_of_it - links_off, totem_off - both_off):
@@ -263,7 +263,7 @@ class TotemTest(health.HealthCase):
             before, now = now, self._calls(exporters)
             for readings, old, new in zip(seen, before, now):
                 calls = new - old
-                if calls[VOTEQUORUM] == 5:  # one reading: a call for the local node, for each node, and for the ring
+                if calls[VOTEQUORUM] == 4:  # one reading: a call for each node, and one for the ring
                     readings.append((calls[CMAP], calls[CFG]))
             return [max((reading for reading in readings if readings.count(reading) > 1), default=(0, 0))
                     for readings in seen]

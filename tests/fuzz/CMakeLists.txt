@@ -34,6 +34,7 @@ function(add_fuzzer name)
 endfunction()
 
 add_fuzzer(cmap_keys LIBRARIES watch corosync_libraries)
+add_fuzzer(corosync_conf LIBRARIES config)
 add_fuzzer(record LIBRARIES record status)
 add_fuzzer(request LIBRARIES web)
 add_fuzzer(web_config LIBRARIES web)

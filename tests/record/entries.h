@@ -206,8 +206,9 @@ inline std::vector<RecordEntry> entries_of_added_kinds() {
   script.tell({.kind = ChangeKind::ring_recovered, .ring = 1});
   script.unsettled(9s).tell({.kind = ChangeKind::membership_unsettled, .lasted = 9s});
   script.tell(ChangeKind::network_fault).tell(ChangeKind::network_fault_over);
-  script.tell({.kind = ChangeKind::client_stuck, .process = "pmxcfs"});
-  script.tell({.kind = ChangeKind::client_stuck_over, .process = "pmxcfs"});
+  script.tell({.kind = ChangeKind::client_stuck, .client = {.process = "pmxcfs"}});
+  script.tell({.kind = ChangeKind::client_stuck, .client = {.service = "cpg", .socket = 4711}});
+  script.tell({.kind = ChangeKind::client_stuck_over, .client = {.process = "pmxcfs"}});
   script.unsettled({}).tell({.kind = ChangeKind::membership_settled, .lasted = 12s});
   return script.entries();
 }

@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 
 #include <algorithm>
+#include <fstream>
 #include <iterator>
 #include <set>
 #include <string>
@@ -43,6 +44,22 @@ TEST(FormatTest, EachKindIsReadAsItWasWritten) {
   // Except the two ends of a run that only a reader finds.
   EXPECT_EQ(std::set(kinds.begin(), kinds.end()).size(),
             static_cast<std::size_t>(ChangeKind::entries_dropped) + 1 - 2);
+}
+
+TEST(FormatTest, EachKindOfChangeIsDocumented) {
+  const auto text_in = [](const char* name) {
+    std::ifstream file{std::string{PROJECT_DIRECTORY} + name};
+    return std::string{std::istreambuf_iterator<char>{file}, {}};
+  };
+  const std::string schema = text_in("/deploy/status.schema.json");
+  const std::string document = text_in("/docs/record.md");
+  for (int number = 0; number <= static_cast<int>(ChangeKind::entries_dropped); ++number) {
+    const auto kind = static_cast<ChangeKind>(number);
+    const std::string name{name_of(kind)};
+    const bool is_stored = kind != ChangeKind::exporter_killed && kind != ChangeKind::host_reset;
+    EXPECT_NE(schema.find('"' + name + '"'), std::string::npos) << name;
+    EXPECT_EQ(document.find('`' + name + '`') != std::string::npos, is_stored) << name;
+  }
 }
 
 TEST(FormatTest, AddedFieldsAreReadAsTheyWereWritten) {

@@ -97,6 +97,17 @@ std::vector<RecordEntry> fenced_in_a_loop() {
   return script.reset("f").entries();
 }
 
+TEST(ShownTest, AfterACalmMinuteOnlyWhatLastedIsShown) {
+  Script script;
+  script.start().quorum(QuorumState::held).tell({.kind = ChangeKind::slow_sync, .lasted = 3s});
+  script.tell({.kind = ChangeKind::client_stuck, .client = {.service = "cpg", .socket = 4711}});
+  script.tell({.kind = ChangeKind::source_recovered, .source = Source::kernel});
+  const auto shown =
+      status_with(storage_with(script.wait(5min).add(Sample{}).reset("b").entries()));
+  expect_golden(reset_card(shown).markup() + "\n", "calm_reset.html");
+  expect_golden(status_json(shown, "1.2.3", "abc1234"), "calm_reset.json");
+}
+
 TEST(ShownTest, ALoopOfResetsIsShownFromItsFirst) {
   const status::Status shown = status_with(storage_with(fenced_in_a_loop()));
   expect_golden(reset_card(shown).markup() + "\n", "resets_in_a_row.html");

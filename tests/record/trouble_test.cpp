@@ -53,6 +53,49 @@ TEST(TroubleTest, AnEndHealsOnlyWhatItNames) {
   EXPECT_THAT(signs_of(script), ElementsAre("node3 left", "redundant ring 1 became faulty"));
 }
 
+ResetStory story_of(Script script) {
+  return replayed(script.reset("next")).history().incident.back();
+}
+
+// The last entry before the reset, and no trouble.
+Script& go_on(Script& script, Duration time) {
+  return script.wait(time).tell({.kind = ChangeKind::expected_votes, .votes = {{3, 4}}});
+}
+
+TEST(TroubleTest, AfterACalmMinuteNothingThatWasOverIsOffered) {
+  Script script = after_a_reboot_of_node3();
+  script.tell({.kind = ChangeKind::slow_sync, .lasted = 3s});
+  EXPECT_FALSE(story_of(go_on(script, 50s)).was_calm);
+  EXPECT_TRUE(story_of(go_on(script, 20s)).was_calm);
+  EXPECT_THAT(signs_of(script), ::testing::IsEmpty());
+}
+
+TEST(TroubleTest, AnOldPauseIsShownOnlyWithTheTroubleThatFollowedIt) {
+  const Change pause{.kind = ChangeKind::scheduling_pause, .lasted = 2s, .times = 1};
+  const Change stuck{.kind = ChangeKind::client_stuck, .client = {.service = "cpg", .socket = 7}};
+  const std::string words = "a client of cpg (socket 7) has stopped reading its messages";
+  EXPECT_THAT(signs_of(Script{}.start().tell(pause).wait(5min).tell(stuck)), ElementsAre(words));
+  EXPECT_THAT(
+      signs_of(Script{}.start().tell(pause).tell(ChangeKind::quorum_lost).wait(5min).tell(stuck)),
+      ElementsAre("corosync got no CPU time for 2 s", "quorum lost", words));
+}
+
+TEST(TroubleTest, AClientThatStaysStuckIsNamedHoweverLongAndWhateverElseRecovers) {
+  using Pair = std::pair<Client, Client>;
+  for (const auto& [stays, recovers] :
+       {Pair{{.process = "pmxcfs"}, {.process = "dlm_controld"}},
+        Pair{{.service = "cpg", .socket = 7}, {.service = "cpg", .socket = 8}}}) {
+    Script script;
+    script.start().tell({.kind = ChangeKind::client_stuck, .client = stays});
+    script.tell({.kind = ChangeKind::client_stuck, .client = recovers});
+    script.tell({.kind = ChangeKind::client_stuck_over, .client = recovers});
+    script.tell(ChangeKind::quorum_lost).tell({.kind = ChangeKind::quorum_regained, .lasted = 1s});
+    const ResetStory story = story_of(go_on(script, 1h));
+    ASSERT_EQ(story.before.size(), 1U);
+    EXPECT_EQ(story.before.front().change.client, stays);
+  }
+}
+
 TEST(TroubleTest, ABootThatWasShutDownExplainsNoLaterReset) {
   EXPECT_THAT(signs_of(Script{}.start().tell(ChangeKind::quorum_lost).stop().boot("b").start()),
               ::testing::IsEmpty());

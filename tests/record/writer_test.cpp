@@ -103,6 +103,9 @@ TEST_F(WriterTest, AFlappingLinkDoesNotPushOutTheTimeBeforeTheNewestResets) {
     }
   }
   EXPECT_THAT(tokens, ::testing::ElementsAre(2, 3));
+  // The script stores no incident, so that must equal what follows from all entries.
+  EXPECT_EQ(replay.resets().incident, replayed(script).resets().incident);
+  EXPECT_EQ(replay.resets().incident.value().resets, 3);
   EXPECT_EQ(replay.resets().counts, script.resets().counts);
   EXPECT_EQ(replay.resets().newest, script.resets().newest);
   EXPECT_EQ(found.entries.back(), script.entries().back());

@@ -104,6 +104,19 @@ add_unit_tests(simulator_tests
 set_tests_properties(simulator_tests PROPERTIES
   SKIP_REGULAR_EXPRESSION "corosync-vqsim is not installed")
 
+add_unit_tests(config_tests
+  SOURCES
+    config/comparison_test.cpp
+    config/disk_test.cpp
+    config/parser_test.cpp
+  LIBRARIES config)
+
+add_unit_tests(kernel_tests
+  SOURCES
+    kernel/client_sockets_test.cpp
+    kernel/sock_diag_test.cpp
+  LIBRARIES kernel)
+
 add_unit_tests(watch_tests MEASURES_TIME
   SOURCES
     attempts_test.cpp
@@ -111,6 +124,7 @@ add_unit_tests(watch_tests MEASURES_TIME
     cfg_reader_test.cpp
     change_log_test.cpp
     chronicle_test.cpp
+    cleared_counters_test.cpp
     client_queues_test.cpp
     cmap_keys_test.cpp
     configuration_checksum_test.cpp
@@ -122,6 +136,7 @@ add_unit_tests(watch_tests MEASURES_TIME
     drain_test.cpp
     error_test.cpp
     fake_corosync_test.cpp
+    file_watch_test.cpp
     generation_test.cpp
     fewer_calls_test.cpp
     handle_test.cpp

@@ -55,19 +55,24 @@ class ClientQueuesTest : public WatchTest {
     return queues;
   }
 
+  static std::filesystem::path made(std::filesystem::path directory) {
+    std::filesystem::create_directories(directory);
+    return directory;
+  }
+
   const std::filesystem::path shm =
-      std::filesystem::temp_directory_path() / ("client-queues-" + std::to_string(getpid()));
+      made(std::filesystem::temp_directory_path() / ("client-queues-" + std::to_string(getpid())));
   Calls calls{Timing{}};
   CmapReader statistics{calls, CMAP_MAP_STATS};
-  ClientQueues clients{shm};
   SteadyTime now{1h};
+  ClientQueues clients{now, shm};
 };
 
 TEST_F(ClientQueuesTest, SumsTheQueuesThatLastByName) {
   open(100, 1, "pmxcfs", 5);
   open(100, 2, "pmxcfs", 7);
   open(200, 3, "dlm_controld");
-  EXPECT_EQ(poll(2), Queues{});
+  EXPECT_EQ(poll(3), Queues{});
   EXPECT_EQ(poll(), (Queues{{"pmxcfs", 12}}));
   open(200, 3, "dlm_controld", 9);
   close(100, 1);
@@ -81,11 +86,24 @@ TEST_F(ClientQueuesTest, NeverListsAProcessThatOpensAndClosesConnections) {
   open(100, 1000, "restless");
   for (int number = 0; number < 20; ++number) {
     open(100, number, "restless");
-    poll();
     close(100, number);
+    poll();
   }
   EXPECT_EQ(fake_corosync::calls("cmap_iter_init"), 0);
+  poll();
+  EXPECT_EQ(fake_corosync::calls("cmap_iter_init"), 0);
   poll(5);
+  EXPECT_EQ(fake_corosync::calls("cmap_iter_init"), 1);
+}
+
+TEST_F(ClientQueuesTest, ListsNothingUntilItHasWatchedForTenSeconds) {
+  open(100, 1, "pmxcfs", 5);
+  ClientQueues late{now, shm};
+  ClientQueues blind{now, shm / "missing"};
+  (void)late.read(statistics, now + 9s);
+  (void)blind.read(statistics, now + 1h);
+  EXPECT_EQ(fake_corosync::calls("cmap_iter_init"), 0);
+  (void)late.read(statistics, now + 10s);
   EXPECT_EQ(fake_corosync::calls("cmap_iter_init"), 1);
 }
 
@@ -95,13 +113,14 @@ TEST_F(ClientQueuesTest, TheCallsAndTheResultAreBounded) {
   }
   poll(20);
   const auto before = fake_corosync::calls("cmap_get") + fake_corosync::calls("cmap_iter_next");
-  poll(12);
-  EXPECT_EQ(fake_corosync::calls("cmap_get") + fake_corosync::calls("cmap_iter_next") - before, 48);
+  poll();
+  EXPECT_EQ(fake_corosync::calls("cmap_get") + fake_corosync::calls("cmap_iter_next") - before,
+            100);
 
   for (std::uint32_t pid = 1; pid <= 100; ++pid) {
     open(5'000'000 + static_cast<int>(pid), 1, std::to_string(pid), pid);
   }
-  const Queues longest = poll(27);
+  const Queues longest = poll(2);
   EXPECT_EQ(longest.size(), ClientQueues::most_processes);
   EXPECT_EQ(longest.at("93"), 93);
 }

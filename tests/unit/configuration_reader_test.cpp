@@ -28,6 +28,16 @@ class ConfigurationReaderTest : public WatchTest {
  protected:
   Calls calls_{Timing{}};
   ConfigurationReader reader_{calls_};
+
+  template <class Reader>
+  static Settings settings_of(Reader&& reader) {
+    (void)reader.cluster({});
+    return reader.settings();
+  }
+  std::vector<std::string> link_transports() {
+    (void)reader_.cluster({});
+    return reader_.link_transports();
+  }
 };
 
 TEST_F(ConfigurationReaderTest, ReadsAllFieldsOfTheCluster) {
@@ -194,7 +204,7 @@ TEST_F(ConfigurationReaderTest, TheNodeListIsReadAgainOnlyWhenItChanged) {
 // A cmap iterator can hide from votequorum that a reload has deleted a key.
 TEST_F(ConfigurationReaderTest, TheNodeListIsNotListed) {
   (void)reader_.cluster({});
-  EXPECT_EQ(fake_corosync::calls("cmap_iter_init"), 0U);
+  EXPECT_EQ(fake_corosync::calls("cmap_iter_init"), compared_prefixes.size());
   for (const std::string_view prefix : compared_prefixes) {  // these are listed for the checksum
     EXPECT_FALSE(prefix.starts_with("nodelist")) << prefix;
   }
@@ -274,12 +284,12 @@ TEST_F(ConfigurationReaderTest, AddedAndRemovedNodesAreNoticed) {
 
 // The reader gets the keys one by one. In between, a position may get another node.
 TEST_F(ConfigurationReaderTest, AConfigurationThatChangesWhileItIsReadIsReadAgain) {
-  const auto before = reader_.settings().checksum;
+  const auto before = settings_of(reader_).checksum;
   fake_corosync::change([](Cluster& cluster) { cluster.cmap["totem.token"] = std::uint32_t{7}; });
   fake_corosync::hang("cmap_iter_init");  // after the nodes were read
   std::optional<std::uint64_t> after;
   {
-    const std::jthread reading{[&] { after = reader_.settings().checksum; }};
+    const std::jthread reading{[&] { after = settings_of(reader_).checksum; }};
     ASSERT_TRUE(fake_corosync::wait_until_hanging("cmap_iter_init"));
     fake_corosync::change([](Cluster& cluster) {
       cluster.cmap["nodelist.node.1.name"] = "new";
@@ -288,7 +298,7 @@ TEST_F(ConfigurationReaderTest, AConfigurationThatChangesWhileItIsReadIsReadAgai
     fake_corosync::release("cmap_iter_init");
   }
   EXPECT_NE(after, before);
-  EXPECT_EQ(after, ConfigurationReader{calls_}.settings().checksum);
+  EXPECT_EQ(after, settings_of(ConfigurationReader{calls_}).checksum);
 }
 
 TEST_F(ConfigurationReaderTest, ReadsAllFieldsOfTheRunningConfiguration) {
@@ -401,11 +411,11 @@ TEST_F(ConfigurationReaderTest, AfterARejectedReloadOnlyTheValuesInForceAreKnown
 }
 
 TEST_F(ConfigurationReaderTest, ALinksTransportIsUdpUnlessConfigured) {
-  EXPECT_EQ(reader_.link_transports(), std::vector<std::string>(8, "udp"));
+  EXPECT_EQ(link_transports(), std::vector<std::string>(8, "udp"));
   fake_corosync::change(
       [](Cluster& cluster) { cluster.cmap["totem.interface.7.knet_transport"] = "sctp"; });
-  EXPECT_EQ(reader_.link_transports().at(0), "udp");
-  EXPECT_EQ(reader_.link_transports().at(7), "sctp");
+  EXPECT_EQ(link_transports().at(0), "udp");
+  EXPECT_EQ(link_transports().at(7), "sctp");
 }
 
 TEST_F(ConfigurationReaderTest, ReadsAllFieldsOfTheTotemSettings) {
@@ -414,7 +424,7 @@ TEST_F(ConfigurationReaderTest, ReadsAllFieldsOfTheTotemSettings) {
     cluster.cmap["runtime.config.totem.consensus"] = std::uint32_t{1980};
     cluster.cmap["totem.config_version"] = std::uint64_t{7};
   });
-  const Settings& settings = reader_.settings();
+  const Settings& settings = settings_of(reader_);
   EXPECT_EQ(settings.token_timeout, 1650ms);
   EXPECT_EQ(settings.consensus_timeout, 1980ms);
   EXPECT_EQ(settings.version, 7U);
@@ -428,48 +438,48 @@ TEST_F(ConfigurationReaderTest, AFailedReloadIsNoticed) {
       cluster.cmap["config.reload_status"] = status;
     });
   };
-  EXPECT_EQ(reader_.settings().last_reload_succeeded, std::nullopt) << "there was no reload yet";
+  EXPECT_EQ(settings_of(reader_).last_reload_succeeded, std::nullopt) << "there was no reload yet";
   fake_corosync::change([](Cluster& cluster) {
     cluster.cmap["config.totemconfig_reload_in_progress"] = std::uint8_t{1};
   });
-  EXPECT_EQ(reader_.settings().last_reload_succeeded, false) << "the file could not be parsed";
+  EXPECT_EQ(settings_of(reader_).last_reload_succeeded, false) << "the file could not be parsed";
   reload(0, CS_OK);
-  EXPECT_EQ(reader_.settings().last_reload_succeeded, true);
+  EXPECT_EQ(settings_of(reader_).last_reload_succeeded, true);
   reload(1, CS_OK);
-  EXPECT_EQ(reader_.settings().last_reload_succeeded, false)
+  EXPECT_EQ(settings_of(reader_).last_reload_succeeded, false)
       << "the status is that of an earlier reload";
   reload(0, CS_ERR_INVALID_PARAM);
-  EXPECT_EQ(reader_.settings().last_reload_succeeded, false);
+  EXPECT_EQ(settings_of(reader_).last_reload_succeeded, false);
   fake_corosync::change([](Cluster& cluster) {
     cluster.cmap["config.reload_error_message"] = "Failed to set knet crypto";
   });
   reload(0, CS_OK);
-  EXPECT_EQ(ConfigurationReader{calls_}.settings().last_reload_succeeded, false)
+  EXPECT_EQ(settings_of(ConfigurationReader{calls_}).last_reload_succeeded, false)
       << "a part is not in force";
 }
 
 TEST_F(ConfigurationReaderTest, SettingsAreReadAgainOnlyWhenTheyChanged) {
-  (void)reader_.settings();
+  (void)settings_of(reader_);
   const auto calls = fake_corosync::calls("cmap_get");
-  (void)reader_.settings();
-  EXPECT_EQ(fake_corosync::calls("cmap_get"), calls);
+  (void)settings_of(reader_);
+  EXPECT_EQ(fake_corosync::calls("cmap_get"), calls + 1) << "one call proves that corosync answers";
   fake_corosync::change(
       [](Cluster& cluster) { cluster.cmap["runtime.config.totem.token"] = std::uint32_t{2000}; });
-  EXPECT_EQ(reader_.settings().token_timeout, 2000ms);
+  EXPECT_EQ(settings_of(reader_).token_timeout, 2000ms);
 }
 
 TEST_F(ConfigurationReaderTest, TheChecksumFollowsTheConfigurationAndNotTheNode) {
   const auto set = [&](const std::string& key, const fake_corosync::CmapValue& value) {
     fake_corosync::change([&](Cluster& cluster) { cluster.cmap[key] = value; });
-    return reader_.settings().checksum;
+    return settings_of(reader_).checksum;
   };
-  const auto before = reader_.settings().checksum;
+  const auto before = settings_of(reader_).checksum;
   EXPECT_NE(before, std::nullopt);
   EXPECT_EQ(set("nodelist.local_node_pos", std::uint32_t{2}), before);
   EXPECT_EQ(set("totem.key", "secret"), before);
   EXPECT_NE(set("quorum.expected_votes", std::uint32_t{5}), before);
   fake_corosync::change([](Cluster& cluster) { cluster.cmap.erase("quorum.expected_votes"); });
-  EXPECT_EQ(reader_.settings().checksum, before);
+  EXPECT_EQ(settings_of(reader_).checksum, before);
   EXPECT_NE(set("totem.knet_compression_level", std::int32_t{-1}), before);
 }
 
@@ -489,7 +499,7 @@ TEST_P(CryptoTest, IsReadAsCorosyncReadsIt) {
       cluster.cmap["totem." + key] = value;
     }
   });
-  EXPECT_EQ(reader_.settings().crypto, GetParam().expected);
+  EXPECT_EQ(settings_of(reader_).crypto, GetParam().expected);
 }
 
 INSTANTIATE_TEST_SUITE_P(
@@ -546,12 +556,12 @@ TEST_F(ConfigurationReaderTest, ALongTextInPlaceOfANumberDoesNotAffectOtherKeys)
   EXPECT_FALSE(cluster.wait_for_all_status);
   EXPECT_EQ(cluster.nodes.at(id(2)).name, "beta");
   EXPECT_EQ(cluster.nodes.at(id(2)).votes, 1U);
-  EXPECT_EQ(reader_.settings().token_timeout, 1650ms);
-  EXPECT_EQ(reader_.settings().version, std::nullopt);
+  EXPECT_EQ(settings_of(reader_).token_timeout, 1650ms);
+  EXPECT_EQ(settings_of(reader_).version, std::nullopt);
 }
 
 TEST_F(ConfigurationReaderTest, MissingTotemSettingsAreUnknown) {
-  const Settings& settings = reader_.settings();
+  const Settings& settings = settings_of(reader_);
   EXPECT_EQ(settings.token_timeout, std::nullopt);
   EXPECT_EQ(settings.consensus_timeout, std::nullopt);
   EXPECT_EQ(settings.version, std::nullopt);

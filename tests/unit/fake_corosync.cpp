@@ -1276,6 +1276,8 @@ cs_error_t cmap_iter_init(cmap_handle_t handle, const char* prefix,
   return corosync().call(
       Service::cmap, "cmap_iter_init", handle, Waits::yes, [&](Connection& connection) {
         const bool is_statistics = connection.map == CMAP_MAP_STATS;
+        // A listing kills corosync if the connection of its current key closes. Only the keys of
+        // one client of CPG may be listed; watch/client_queues.h says when.
         const std::string_view of_cpg = "stats.ipcs.service2.";
         if (is_statistics && (!std::string_view{prefix}.starts_with(of_cpg) || prefix == of_cpg)) {
           corosync().complain("cmap_iter_init: statistics");

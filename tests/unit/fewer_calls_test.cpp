@@ -74,6 +74,17 @@ TEST_F(LinkTrafficTest, ACounterThatMovesWithoutItsTotalIsReadWithinAMinute) {
   }
 }
 
+TEST_F(LinkTrafficTest, LatePollsAddNoWholeReading) {
+  count_calm();
+  refreshed(traffic);
+  for (int poll = 1; poll <= 4; ++poll) {
+    now += std::chrono::milliseconds{15'010};
+    count_calm();
+    refreshed(traffic);
+    EXPECT_EQ(calls, poll == 4 ? 24 : 12);
+  }
+}
+
 TEST_F(LinkTrafficTest, EachReadingEqualsAWholeOneWhateverHappens) {
   std::mt19937 random{1};
   const std::array<std::string, 4> kinds{"data", "ping", "pong", "pmtu"};
@@ -117,7 +128,7 @@ class TotemCountersTest : public ::testing::Test {
           ++calls;
           return keys[std::string{key}];
         },
-        now);
+        {now, is_in_trouble});
   }
   // Raises these counters, and expects that the next reading has all values.
   void expect_after(std::initializer_list<const char*> raised) {
@@ -132,6 +143,7 @@ class TotemCountersTest : public ::testing::Test {
 
   std::map<std::string, std::uint64_t> keys;
   SteadyTime now{};
+  bool is_in_trouble = false;
   std::string failing;
   int calls = 0;
   TotemCounters counters;
@@ -139,8 +151,29 @@ class TotemCountersTest : public ::testing::Test {
 
 TEST_F(TotemCountersTest, CalmCostsTwoThirdsOfTheCalls) {
   expect_after({"orf_token_rx", "memb_merge_detect_rx", "rx_msg_dropped"});
-  EXPECT_EQ(calls, 18);
-  EXPECT_EQ(keys.size(), 27);
+  EXPECT_EQ(calls, 20);
+  EXPECT_EQ(keys.size(), 29);
+}
+
+TEST_F(TotemCountersTest, WithTheSlowPaceNoCounterIsOlderThanThreePolls) {
+  counters = TotemCounters{slow_after({.has_slow_pace = true})};
+  refresh();
+  refresh();
+  int all_calls = 0;
+  for (int poll = 0; poll < 36; ++poll) {
+    ++keys["orf_token_tx"];
+    ++keys["mcast_retx"];
+    now += std::chrono::seconds{5};
+    refresh();
+    all_calls += calls;
+    EXPECT_EQ(counters.at("mcast_retx"), keys["mcast_retx"]);
+    EXPECT_LE(keys["orf_token_tx"] - counters.at("orf_token_tx").value(), 2U);
+  }
+  EXPECT_LE(all_calls, 36 * 8 + 12 * 12 + 3 * 9);
+  is_in_trouble = true;
+  ++keys["mtt_rx_token"];
+  refresh();
+  EXPECT_EQ(counters.at("mtt_rx_token"), keys["mtt_rx_token"]);
 }
 
 TEST_F(TotemCountersTest, FollowsEachStepOfANewRing) {

@@ -115,6 +115,7 @@ Story everything_happened() {
   troubled.settings.last_reload_succeeded = false;
   troubled.settings.crypto = Crypto{.model = "none", .cipher = "none", .hash = "none"};
   troubled.pauses = {{.at = story.now().system, .lasted = 1345678us}};
+  story.then(ClientsSeen{{.stuck = {{4711, {.service = "cpg", .unread_for = 4s}}}}});
   return story.read(TotemRead{troubled}).wait(1s);
 }
 

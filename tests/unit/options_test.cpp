@@ -88,6 +88,7 @@ TEST(OptionsTest, ChecksAreIgnoredByName) {
   EXPECT_EQ(
       complaint({"--config.ignore-check=links"}),
       "--config.ignore-check: \"links\" is not a check: use one of will_not_start, "
+      "restart_changes, "
       "node_listed_twice, loopback_address, expected_votes_too_low, option_disabled, "
       "slower_than_watchdog, consensus_too_short, two_node_with_more_nodes, tie_breaker_unsafe, "
       "qnetd_on_a_node, no_fault_tolerance, even_votes, device_does_not_fit, "
@@ -125,6 +126,12 @@ TEST(OptionsTest, EachCollectorHasItsOwnSwitch) {
   EXPECT_TRUE(options({"--no-collector.links"}).totem);
   EXPECT_TRUE(options({"--no-collector.totem"}).process);
   EXPECT_TRUE(options({"--no-collector.process"}).links);
+  EXPECT_EQ(options({}).config_file, std::nullopt);
+  EXPECT_EQ(options({"--corosync.config-file", "/a"}).config_file, "/a");
+  EXPECT_EQ(options({"--corosync.config-file", "", "--once"}).config_file, "");
+  EXPECT_EQ(options({"--corosync.config-file=", "--once"}).config_file, "");
+  EXPECT_TRUE(options({}).client_queues);
+  EXPECT_FALSE(options({"--no-collector.client-queues"}).client_queues);
 }
 
 TEST(OptionsTest, TheLastOfTwoOppositeSwitchesCounts) {

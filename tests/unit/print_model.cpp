@@ -84,6 +84,12 @@ struct PrintEvent {
   std::string operator()(const NewestRingRead& event) const {
     return "NewestRingRead{" + text(event.ring) + "}";
   }
+  std::string operator()(const NextStartRead& event) const {
+    return "NextStartRead{" + (event.next ? changes_of(*event.next) : "") + "}";
+  }
+  std::string operator()(const ClientsSeen& event) const {
+    return "ClientsSeen{stuck " + text(event.clients.stuck.size()) + "}";
+  }
   std::string operator()(const RingActivityRead& event) const {
     return "RingActivityRead{tokens " + text(event.activity.tokens) + " joins " +
            text(event.activity.joins) + " rings " + text(event.activity.rings) + "}";

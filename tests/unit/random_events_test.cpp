@@ -39,6 +39,20 @@ std::ostream& operator<<(std::ostream& out, const Course& course) {
   return out;
 }
 
+// The reference does not compute these six fields, so this test says nothing about them. They have
+// their cases in settlement_test.cpp, alert_facts_test.cpp and symptoms_test.cpp.
+ClusterState as_far_as_computed(ClusterState state) {
+  state.down_since.reset();
+  state.quorum_due_at.reset();
+  if (state.present) {
+    state.present->settlement = {};
+    state.present->retransmits = {};
+    state.present->quorate_since.reset();
+    state.present->has_lost_quorum = false;
+  }
+  return state;
+}
+
 TEST(RandomEventsTest, TheCoreAgreesWithTheReference) {
   for (std::uint32_t seed = 1; seed <= courses; ++seed) {
     RandomEvents random{seed};
@@ -58,19 +72,10 @@ TEST(RandomEventsTest, TheCoreAgreesWithTheReference) {
       if (!random.chance(25)) {
         continue;
       }
-      ClusterState expected = reference.state();
-      // settlement_test.cpp and alert_facts_test.cpp test these.
-      expected.down_since = state.down_since;
-      expected.quorum_due_at = state.quorum_due_at;
-      if (expected.present && state.present) {
-        expected.present->settlement = state.present->settlement;
-        expected.present->retransmits = state.present->retransmits;
-        expected.present->quorate_since = state.present->quorate_since;
-        expected.present->has_lost_quorum = state.present->has_lost_quorum;
-      }
-      if (state != expected) {
+      const ClusterState expected = reference.state();
+      if (const ClusterState compared = as_far_as_computed(state); compared != expected) {
         // Compare the printed lines, so that gtest shows where they differ.
-        EXPECT_EQ(::testing::PrintToString(state), ::testing::PrintToString(expected));
+        EXPECT_EQ(::testing::PrintToString(compared), ::testing::PrintToString(expected));
         FAIL() << course;
       }
       const SteadyTime later = now.steady + random.pause();

@@ -7,6 +7,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <filesystem>
 #include <functional>
 #include <map>
 #include <ostream>
@@ -664,6 +665,28 @@ TEST_F(ReadingsTest, AConnectionThatAnsweredWithAnErrorIsFinalizedAtOnce) {
   read(request);
   EXPECT_EQ(fake_corosync::open_handles(Service::cmap), 0U);
   EXPECT_EQ(drain_.next_look(), std::nullopt);
+}
+
+TEST_F(ReadingsTest, NoKeyOfAClientIsReadWhileNoneIsBehind) {
+  fake_corosync::change(
+      [](Cluster& cluster) { cluster.cmap["runtime.config.totem.knet_mtu"] = std::uint32_t{0}; });
+  // It stands for another program's connection.
+  const std::filesystem::path directory = "/dev/shm/qb-1-4194305-" + std::to_string(getpid());
+  std::filesystem::create_directory(directory);
+  (void)read();
+  const auto listings_within = [&](Duration time, bool is_behind) {
+    const auto before = fake_corosync::calls("cmap_iter_init");
+    for (const SteadyTime end = now_ + time; now_ < end; now_ += 5s) {
+      Request request = everything();
+      request.is_client_behind = is_behind;
+      (void)read(request);
+    }
+    return fake_corosync::calls("cmap_iter_init") - before;
+  };
+  EXPECT_EQ(listings_within(2min, false), 0);
+  EXPECT_EQ(listings_within(10s, true), 0);
+  EXPECT_GT(listings_within(10s, true), 0);
+  std::filesystem::remove(directory);
 }
 
 }  // namespace

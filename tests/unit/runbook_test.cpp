@@ -3,9 +3,14 @@
 
 #include <gtest/gtest.h>
 
+#include <chrono>
+#include <memory>
 #include <regex>
 #include <set>
+#include <utility>
+#include <vector>
 
+#include "status/page.h"
 #include "status/status.h"
 
 namespace corosync_exporter::status {
@@ -35,15 +40,35 @@ TEST(RunbookTest, EachSectionHasAnAnchorAndEachLinkLeadsToOne) {
 
 TEST(RunbookTest, EachWarningOfTheStatusPageLeadsToASection) {
   const auto anchors = all_of(page(), "<h2 id=\"([a-z]+)\">");
-  std::size_t led = 0;
-  for (int kind = 0; !name_of(WarningKind{kind}).empty(); ++kind) {
+  for (int kind = 0; kind <= static_cast<int>(WarningKind::source_failing); ++kind) {
     const std::string_view alert = alert_of(WarningKind{kind});
-    led += alert.empty() ? 0 : 1;
-    EXPECT_TRUE(alert.empty() || anchors.contains(anchor_of(alert))) << alert;
+    EXPECT_TRUE(anchors.contains(anchor_of(alert))) << name_of(WarningKind{kind});
   }
-  EXPECT_GE(led, 10);
   for (const char* alert : {"CorosyncQuorumLost", "CorosyncDown"}) {  // they belong to the verdict
     EXPECT_TRUE(anchors.contains(anchor_of(alert))) << alert;
+  }
+}
+
+TEST(RunbookTest, EachHeadlineButTheGreenOneIsExplainedAndLeadsToASection) {
+  const std::string text = page();
+  const std::vector<std::pair<Status, std::string>> headlines{
+      {{.verdict = Standing::not_quorate, .up = true}, "Not quorate"},
+      {{.verdict = Standing::quorate, .up = true}, "Quorate, unconfirmed"},
+      {{.verdict = Standing::unknown, .up = true}, "Unknown"},
+      {{.verdict = Standing::unknown, .up = false}, "Unknown"},
+      {{.verdict = Standing::quorate,
+        .up = true,
+        .unsettled_for = std::chrono::seconds{20},
+        .is_overdue = true},
+       "Quorum in doubt"}};
+  for (auto [status, headline] : headlines) {
+    status.timeline = std::make_shared<const model::Timeline>(SteadyTime{});
+    const std::string html = status_page(status, {.nonce = "0123", .version = "1"});
+    EXPECT_NE(html.find(">" + headline + "</h1>"), std::string::npos) << headline;
+    EXPECT_NE(text.find("<strong>" + headline + "</strong>"), std::string::npos) << headline;
+    const auto sections = all_of(html, "href='runbook#([a-z]+)'");
+    ASSERT_EQ(sections.size(), 1) << headline;
+    EXPECT_NE(text.find("<h2 id=\"" + *sections.begin() + "\">"), std::string::npos) << headline;
   }
 }
 

@@ -420,16 +420,20 @@ inline Story hostile_names() {
   Story story = Story{}.connect();
   story.node_list({.ring = ring(1, 8), .members = ids({1, 2})}).verdict(true, ring(1, 8));
   ConfigurationRead reading = configuration({
-      {id(1), {.name = "\"} 1\ncorosync_quorate 0\n#", .configured = true}},
+      {id(1), {.name = "\"} 1\ncorosync_quorate 0\n#", .configured = true, .version = 2}},
       {id(2), {.name = "back\\slash\\", .configured = true}},
-      {id(3), {.name = "{node=\"x\",}", .configured = true}},
+      {id(3), {.name = "{node=\"x\",}", .configured = true, .version = 1}},
       {id(4), {.name = "k\u00f6ln \U0001F980 \uFFFD", .configured = true}},
       {id(5), {.name = "", .configured = true}},
       {id(6), {.name = "tab\tcarriage\rescape\x1b[31m", .configured = true}},
       {id(4294967295), {.name = std::string(255, 'x'), .configured = true}},
   });
   reading.info = {.cluster_name = "\\n\"\n", .transport = "# HELP", .provider = "\\\\"};
-  return story.read(reading).then(TotemRead{{.queued = {{"<b>\"\n", 2624}}}}).wait(1s);
+  return story.read(reading)
+      .then(TotemRead{{.queued = {{"<b>\"\n", 2624}}}})
+      .then(ClientsSeen{{.services = {{"cmap", {}}, {"cpg", {.connections = 2, .unread_for = 14s}}},
+                         .stuck = {{4711, {.service = "cpg", .unread_for = 14s}}}}})
+      .wait(1s);
 }
 
 }  // namespace corosync_exporter::model

@@ -28,6 +28,7 @@ struct Configured {
   std::optional<DeviceConfiguration> device{};
   std::optional<Votes> in_force{};  // if empty, the configured options are in force
   TieBreaker tie_breaker{};         // in force
+  std::optional<NextStart> file{};
 
   Configured& nodes(std::vector<std::uint32_t> node_votes) {
     quorum.node_votes = std::move(node_votes);
@@ -76,6 +77,11 @@ struct Configured {
     running.crypto = std::move(protection);
     return *this;
   }
+  Configured& on_disk(NextStart next) {
+    file = std::move(next);
+    file->file = "/etc/corosync/corosync.conf";
+    return *this;
+  }
   Configured& still_in_force(const Votes& options) {
     in_force = options;
     return *this;
@@ -118,6 +124,9 @@ struct Configured {
     all.required = all.two_node && members.size() <= 2 ? 1 : all.expected / 2 + 1;
     Story told = Story{}.connect();
     form(told, ring(1, 8), true, members);
+    if (file) {
+      told.then(NextStartRead{*file});
+    }
     return read(told, all, reading()).wait(1s);
   }
 };
@@ -131,6 +140,7 @@ inline Story misconfigured() {
       .timeouts(3000ms, 3000ms, 3600ms)
       .links(1)
       .still_in_force({.two_node = true})
+      .on_disk({.not_compared = "Permission denied"})
       .story();
 }
 

@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <fstream>
 #include <memory>
@@ -73,19 +74,6 @@ TEST(TableTest, FamiliesHaveTheLifetimeInTheTable) {
 
 // ---- The document ------------------------------------------------------------------------------
 
-std::string cell(std::string_view text) {
-  return text.empty() ? " |" : " " + std::string{text} + " |";
-}
-
-std::string labels_cell(std::string_view labels) {
-  std::string text;
-  std::istringstream words{std::string{labels}};
-  for (std::string label; words >> label;) {
-    text += (text.empty() ? "`" : ", `") + label + "`";
-  }
-  return cell(text);
-}
-
 std::string_view name_of(Lifetime lifetime) {
   switch (lifetime) {
     case Lifetime::present:
@@ -98,31 +86,23 @@ std::string_view name_of(Lifetime lifetime) {
   return "";
 }
 
-// More than fits into a cell stands below the table.
-bool has_note(const Description& family) { return family.more.size() > 110; }
-
 std::string row_of(const Description& family) {
-  const std::string meaning =
-      std::string{family.help} +
-      (family.more.empty() || has_note(family) ? "" : " " + std::string{family.more});
-  return "|" + cell("`" + std::string{family.name} + "`") +
-         cell(is_counter(family) ? "counter" : "gauge") + labels_cell(family.labels) +
-         cell(family.unit) + cell(name_of(family.lifetime)) + cell(meaning) + cell(family.source) +
-         "\n";
+  std::string labels{family.labels};
+  std::ranges::replace(labels, ' ', ',');
+  std::string row = "| `" + std::string{family.name};
+  row += labels.empty() ? "" : "{" + labels + "}";
+  row += "` | " + std::string{name_of(family.lifetime)} + " | " + std::string{family.help};
+  row += family.more.empty() ? "" : " " + std::string{family.more};
+  row += family.key.empty() ? "" : " (`" + std::string{family.key} + "`)";
+  return row + " |\n";
 }
 
 std::string table_of(const Section& section) {
-  std::string text =
-      "| family | type | labels | unit | lifetime | meaning | source |\n"
-      "| --- | --- | --- | --- | --- | --- | --- |\n";
-  std::string notes;
+  std::string text = "| family | lifetime | meaning |\n| --- | --- | --- |\n";
   for (const Description& family : section.rows) {
     text += row_of(family);
-    if (has_note(family)) {
-      notes += "- `" + std::string{family.name} + "`: " + std::string{family.more} + "\n";
-    }
   }
-  return text + notes;
+  return text;
 }
 
 // `document` with a new table in each section; it replaces the first one below the heading.
@@ -142,7 +122,7 @@ std::string with_tables(const std::string& document) {
       section = nullptr;
       replacing = true;
     }
-    replacing = replacing && (line.starts_with('|') || line.starts_with("- `"));
+    replacing = replacing && line.starts_with('|');
     text += replacing ? "" : line + "\n";
   }
   return text;

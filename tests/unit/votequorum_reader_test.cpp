@@ -165,8 +165,8 @@ TEST_F(VotequorumReaderTest, AVoterThatVotequorumDoesNotKnowIsLeftOut) {
 }
 
 TEST_F(VotequorumReaderTest, OnlyVotersAreRead) {
-  (void)reader_.votes(ids({1}));
-  EXPECT_EQ(fake_corosync::calls("votequorum_getinfo"), 2U);  // the local node and node 1
+  (void)reader_.votes(ids({1, 2}));
+  EXPECT_EQ(fake_corosync::calls("votequorum_getinfo"), 2U);  // the local node 1, and node 2
 }
 
 TEST_F(VotequorumReaderTest, ALocalNodeThatVotequorumDoesNotKnowIsAnError) {

@@ -292,15 +292,11 @@ TEST_F(WatcherTest, PollingFindsUnannouncedChanges) {
     cluster.infos[1].flags |= VOTEQUORUM_INFO_QDEVICE_REGISTERED;
     cluster.infos[1].qdevice_votes = 42;
     cluster.cmap["runtime.votequorum.wait_for_all_status"] = std::uint8_t{1};
-    cluster.local_node = 2;
-    cluster.statuses[1] = cluster.statuses[2];
-    cluster.infos[2].total_votes = 41;
-    cluster.infos[2].flags = cluster.infos[1].flags;
-    cluster.infos[2].qdevice_votes = 42;
+    cluster.statuses[2].reachable = 0;
   });
   ASSERT_TRUE(run_until([&] {
     return state_.present->votes->present == 41 && state_.present->wait_for_all_status &&
-           state_.local_node == id(2);
+           !state_.present->reachability.at(id(2)).reachable;
   }));
   EXPECT_EQ(state_.present->votes->qdevice, 42U);
 }
@@ -400,19 +396,14 @@ TEST_F(WatcherTest, ReadingsThatArriveAfterTheConnectionWasLostAreIgnored) {
   timing.shortest_retry = never;
   start(timing);
   run_until_settled();
-  fake_corosync::hang("corosync_cfg_local_get");
-  ASSERT_TRUE(
-      run_until([] { return fake_corosync::wait_until_hanging("corosync_cfg_local_get", 0ms); }));
-  fake_corosync::change([](Cluster& cluster) {
-    cluster.local_node = 2;
-    cluster.statuses[1] = cluster.statuses[2];
-  });
+  fake_corosync::hang("corosync_cfg_node_status_get");
+  ASSERT_TRUE(run_until(
+      [] { return fake_corosync::wait_until_hanging("corosync_cfg_node_status_get", 0ms); }));
   fake_corosync::hang_up(Service::quorum);
   run_until_disconnected();
-  const std::size_t reads = fake_corosync::calls("corosync_cfg_node_status_get");
-  fake_corosync::release("corosync_cfg_local_get");
-  ASSERT_TRUE(
-      run_until([&] { return fake_corosync::calls("corosync_cfg_node_status_get") > reads; }));
+  const std::size_t reads = fake_corosync::calls("cmap_get");
+  fake_corosync::release("corosync_cfg_node_status_get");
+  ASSERT_TRUE(run_until([&] { return fake_corosync::calls("cmap_get") > reads; }));
   // After the reading, the collector closes its connections.
   ASSERT_TRUE(run_until([] { return fake_corosync::open_handles(Service::cfg) == 0; }));
   EXPECT_EQ(state_.present, std::nullopt);
@@ -492,8 +483,9 @@ TEST_F(WatcherTest, ReadingsThatAreDueDuringASyncWaitForItsEnd) {
   ASSERT_TRUE(run_until([&] { return now() - begin > 6 * timing.poll_interval; }));
   EXPECT_LT(generation_ - published, 50U) << "it must not be read repeatedly";
   fake_corosync::send_quorum_quorum();
-  const std::size_t asked = fake_corosync::calls("corosync_cfg_local_get");
-  ASSERT_TRUE(run_until([&] { return fake_corosync::calls("corosync_cfg_local_get") > asked; }));
+  const std::size_t asked = fake_corosync::calls("corosync_cfg_node_status_get");
+  ASSERT_TRUE(
+      run_until([&] { return fake_corosync::calls("corosync_cfg_node_status_get") > asked; }));
 }
 
 TEST_F(WatcherTest, StatisticsAreReadAsSoonAsASyncHasEnded) {
@@ -985,9 +977,9 @@ TEST_F(WatcherTest, LogsOneLineForEachChangeAndNothingElse) {
   start();
   run_until_settled();
   EXPECT_EQ(log_lines(), 1U);  // connected
-  const std::size_t reads = fake_corosync::calls("corosync_cfg_local_get");
+  const std::size_t reads = fake_corosync::calls("votequorum_trackstart");
   ASSERT_TRUE(
-      run_until([&] { return fake_corosync::calls("corosync_cfg_local_get") > reads + 10; }));
+      run_until([&] { return fake_corosync::calls("votequorum_trackstart") > reads + 10; }));
   EXPECT_EQ(log_lines(), 1U);
 
   fake_corosync::form({.nodeid = 1, .seq = 12}, {1}, false);

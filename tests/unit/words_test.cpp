@@ -330,6 +330,13 @@ TEST(WordsTest, ACombinedEntrySaysHowManyItReplaces) {
       entry({left(), {.change = {.kind = ChangeKind::quorum_lost, .lasted = 90s}}});
   several.count = 12;
   EXPECT_EQ(sentence(several), "12 times: quorum lost for 90 s in total; node2 and node 3 left");
+
+  TimelineEntry tokens{.told = {{.change = {.kind = ChangeKind::token_lost, .times = 4}}}};
+  EXPECT_EQ(sentence(tokens), "Token lost 4 times");
+  tokens.count = 4;
+  EXPECT_EQ(sentence(tokens), "4 times: token lost");
+  tokens.count = 3;
+  EXPECT_EQ(sentence(tokens), "3 times: token lost (4 in total)");
 }
 
 TEST(WordsTest, OnlyTheFirstOfManyNodesAndLinksAreNamed) {

@@ -65,7 +65,26 @@ struct Case {
 };
 
 std::vector<Case> cases() {
+  const QuorumOptions refused = two().with(last_man).with_device("ffsplit", 1).quorum;
+  const SettingChange token{.setting = "totem.token", .next = "5000"};
+  const SettingChange transport{"totem.transport", "udpu", "knet", true};
   return {
+      {"will_not_start", two().on_disk({.error = FileError{7, "totem.version must be 2"}}),
+       "line 7 of /etc/corosync/corosync.conf: totem.version must be 2."},
+      {"will_not_start", two().on_disk({.is_parsed = true, .quorum = refused}),
+       "because last_man_standing and a quorum device"},
+      {"will_not_start", two()
+                             .with(last_man)
+                             .with_device("ffsplit", 1)
+                             .on_disk({.is_parsed = true, .quorum = two().quorum})},
+      {"node_listed_twice",
+       two().on_disk({.is_parsed = true, .listed_twice = ListedTwice{.value = "2"}}),
+       "the id 2 twice"},
+      {"restart_changes", two().on_disk({.changes = {token}}),
+       R"(totem.token from unset to "5000". Undo the change, or give all nodes the same file and reload)"},
+      {"restart_changes", two().on_disk({.changes = {transport, token, token, token, token}}),
+       "and 1 more. A reload does not apply that."},
+      {"restart_changes", two().on_disk({.not_compared = "Permission denied"})},
       {"will_not_start", two().with(two_node).with_device("ffsplit", 1),
        "because two_node and a quorum device"},
       {"will_not_start", two().with(last_man).with_device("ffsplit", 1),
@@ -74,6 +93,7 @@ std::vector<Case> cases() {
       {"will_not_start", two().with(downscale).with_device("ffsplit", 1),
        "Remove allow_downscale, or remove the device."},
       {"will_not_start", three().with(tie_breaker).with(last_man), "with an odd number of votes"},
+      {"will_not_start", three().with(tie_breaker).with(last_man), "Set wait_for_all: 1"},
       {"will_not_start", two().expected(3).with_device("lms", {}),
        "Remove expected_votes, or set votes: 1 for the device."},
       {"will_not_start", two().nodes({2, 1}).with_device("lms", {}), "not every node has one vote"},
@@ -269,6 +289,12 @@ TEST(ChecksTest, FindNothingInASoundCluster) {
 TEST(ChecksTest, AnIgnoredCheckIsNotMade) {
   EXPECT_EQ(found(misconfigured()), (Names{"will_not_start", "single_link"}));
   EXPECT_EQ(found(misconfigured(), {.ignored = {"will_not_start"}}), Names{"single_link"});
+}
+
+TEST(ChecksTest, TheWaitForAQuorumDeviceCountsAgainstTheWatchdog) {
+  const Story story = two().with_device("ffsplit", 1).timeouts(1s, 1s, 1200ms).story();
+  EXPECT_EQ(found(story, {.watchdog_timeout = 15s}), Names{"slower_than_watchdog"});
+  EXPECT_EQ(found(story, {.watchdog_timeout = 16s}), Names{});
 }
 
 TEST(ChecksTest, WithoutAWatchdogNoTimeoutIsTooLong) {

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "config/comparison.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "model/qnetd_host.h"
+
+namespace corosync_exporter::config {
+namespace {
+
+using Value = std::optional<std::string>;
+
+std::set<std::string> names_in(const Keys& one, const Keys& other) {
+  std::set<std::string> names;
+  for (const Keys* const keys : {&one, &other}) {
+    for (const auto& [key, value] : *keys) {
+      names.insert(key);
+    }
+  }
+  return names;
+}
+
+bool shares(const Keys& one, const Keys& other, const char* field) {
+  return one.contains(field) && text_in(one, field) == text_in(other, field);
+}
+
+std::string label_of(const Keys& node) {
+  return text_in(node, "name")
+      .value_or(text_in(node, "ring0_addr").value_or(text_in(node, "nodeid").value_or("a node")));
+}
+
+class Comparison {
+ public:
+  Comparison(const InForce& now, const Nodes& nodes, const File& next)
+      : now_{now}, nodes_{nodes}, next_{next} {}
+
+  std::vector<model::SettingChange> changes() && {
+    compare_settings();
+    compare_nodes();
+    std::ranges::stable_sort(changes_, std::greater{}, &model::SettingChange::needs_restart);
+    return std::move(changes_);
+  }
+
+ private:
+  void add(std::string setting, Value now, Value then, bool needs_restart) {
+    if (is_secret(setting)) {
+      now = now ? Value{"hidden"} : now;
+      then = then ? Value{"another hidden value"} : then;
+    }
+    changes_.push_back({.setting = std::move(setting),
+                        .in_force = std::move(now),
+                        .next = std::move(then),
+                        .needs_restart = needs_restart});
+  }
+
+  void compare_settings() {
+    const Keys& next = next_.parsed.keys;
+    auto keys = names_in(now_.keys, next);
+    keys.insert({"totem.crypto_cipher", "totem.crypto_hash"});
+    for (const std::string& key : keys) {
+      if (!key.starts_with("runtime.") && !key.starts_with("nodelist.node.") &&
+          !has_same_effect(now_, next, key)) {
+        add(key, value_of(now_.keys, key, now_.dialect), value_of(next, key, now_.dialect),
+            !is_reloadable(now_, next, key));
+      }
+    }
+  }
+
+  // The order of the entries makes no difference.
+  void compare_nodes() {
+    const std::vector<Keys> running = nodes_in(now_.keys);
+    std::vector<Keys> added = nodes_in(next_.parsed.keys);
+    const auto own_id = nodes_.self ? Value{to_string(*nodes_.self)} : std::nullopt;
+    const auto is_other = [&](const Keys& node) {
+      return node.contains("nodeid") && text_in(node, "nodeid") != own_id;
+    };
+    if (own_id && !added.empty() && std::ranges::all_of(added, is_other)) {
+      add("the nodeid of this node", own_id, "not in the node list", true);
+    }
+    for (const Keys& node : running) {
+      const auto same = std::ranges::find_if(added, [&](const Keys& other) {
+        const bool have_ids = node.contains("nodeid") && other.contains("nodeid");
+        return shares(node, other, have_ids ? "nodeid" : "ring0_addr");
+      });
+      if (same != added.end()) {
+        compare_node(node, *same);
+        added.erase(same);
+      } else {
+        // A reload that removes one of two entries with an id cuts off the other one, too.
+        const auto has_its_id = [&](const Keys& other) { return shares(node, other, "nodeid"); };
+        add(label_of(node), "in the node list", "not in it",
+            std::ranges::count_if(running, has_its_id) > 1);
+      }
+    }
+    for (const Keys& node : added) {
+      add(label_of(node), "not in the node list", "in it", false);
+    }
+  }
+
+  void compare_node(Keys now, const Keys& then) {
+    constexpr std::uint64_t first_address = 1U << 24U;
+    const auto number = number_in(now, "nodeid");
+    // Corosync makes an id from the address if the entry has none.
+    const bool is_self = number ? model::NodeId{static_cast<std::uint32_t>(*number)} == nodes_.self
+                                : text_in(now, "ring0_addr") == own_entry_address();
+    const model::NodeId listed{static_cast<std::uint32_t>(number.value_or(0))};
+    const model::NodeId id = is_self ? nodes_.self.value_or(listed) : listed;
+    if (number.value_or(0) >= first_address && !then.contains("nodeid")) {
+      now.erase("nodeid");
+    }
+    if (is_self && nodes_.own_votes) {
+      now["quorum_votes"] = std::to_string(*nodes_.own_votes);
+    }
+    const auto setting = [&](const std::string& field) {
+      return fmt::format("{} of {}", field, label_of(now));
+    };
+    auto fields = names_in(now, then);
+    for (int link = 0; link < most_links; ++link) {
+      const std::string field = address_field(link);
+      if (now.contains(field) && then.contains(field)) {
+        fields.erase(field);
+        const auto seen = nodes_.addresses.find({id, link});
+        compare_address(setting(field),
+                        seen != nodes_.addresses.end() ? Value{seen->second} : std::nullopt,
+                        now.at(field), then.at(field));
+      }
+    }
+    const bool is_knet = value_of(now_.keys, "totem.transport", now_.dialect) == "knet";
+    for (const std::string& field : fields) {
+      const Value before = value_of(now, field, now_.dialect);
+      const Value after = value_of(then, field, now_.dialect);
+      if (before != after && is_secret(field)) {
+        add(field, before, after, false);
+      } else if (before != after) {
+        add(setting(field), before, after,
+            field == "nodeid" || (field.ends_with("_addr") && !is_knet));
+      }
+    }
+  }
+
+  void compare_address(std::string setting, const Value& seen, const std::string& loaded,
+                       const std::string& host) {
+    const Value resolved = address_of(next_, host);
+    if (!seen && loaded == host) {
+      return;
+    }
+    const std::string now = seen.value_or(loaded);
+    if (!resolved || !model::is_equal_host(now, *resolved)) {
+      const std::string then =
+          resolved == host ? host : fmt::format("{} ({})", host, resolved.value_or("no address"));
+      add(std::move(setting), now, then, true);
+    }
+  }
+
+  [[nodiscard]] Value own_entry_address() const {
+    const auto position = number_in(now_.keys, "nodelist.local_node_pos");
+    return position ? text_in(now_.keys, node_prefix(*position) + "ring0_addr") : std::nullopt;
+  }
+
+  const InForce& now_;
+  const Nodes& nodes_;
+  const File& next_;
+  std::vector<model::SettingChange> changes_;
+};
+
+}  // namespace
+
+std::vector<model::SettingChange> compare(const InForce& now, const Nodes& nodes,
+                                          const File& next) {
+  return Comparison{now, nodes, next}.changes();
+}
+
+bool lists_this_node(const InForce& now, const File& next) {
+  const std::vector<Keys> nodes = nodes_in(next.parsed.keys);
+  const auto position = number_in(now.keys, "nodelist.local_node_pos");
+  if (!position) {  // then an entry that is new may be its own
+    return !nodes.empty() && nodes != nodes_in(now.keys);
+  }
+  const Keys own = keys_below(now.keys, node_prefix(*position));
+  return std::ranges::any_of(nodes, [&](const Keys& node) {
+    return shares(own, node, "nodeid") || shares(own, node, "name") ||
+           shares(own, node, "ring0_addr");
+  });
+}
+
+}  // namespace corosync_exporter::config

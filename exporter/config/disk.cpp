@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "config/disk.h"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <array>
+#include <cerrno>
+#include <map>
+#include <sstream>
+#include <stdexcept>
+#include <system_error>
+#include <vector>
+
+#include "base/descriptor.h"
+#include "base/utf8.h"
+#include "config/service.h"
+
+namespace corosync_exporter::config {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Empty if the file does not exist.
+std::optional<std::string> content_of(const fs::path& path) {
+  const auto fail = [] { throw std::runtime_error{std::generic_category().message(errno)}; };
+  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-vararg)
+  const Descriptor file{open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)};
+  if (file.get() < 0 && errno == ENOENT) {
+    return std::nullopt;
+  }
+  struct stat status {};
+  if (file.get() < 0 || fstat(file.get(), &status) != 0) {
+    fail();
+  }
+  if (S_ISFIFO(status.st_mode)) {
+    throw std::runtime_error{"it is a pipe"};
+  }
+  constexpr std::size_t part = 16384;
+  std::string content;
+  std::array<char, part> buffer{};
+  for (ssize_t size = 0; (size = read(file.get(), buffer.data(), buffer.size())) != 0;) {
+    if (size < 0) {
+      fail();
+    }
+    content.append(buffer.data(), static_cast<std::size_t>(size));
+    if (content.size() > largest_file) {
+      throw std::runtime_error{"it is larger than 1 MiB"};
+    }
+  }
+  return content;
+}
+
+// In the order of systemd.unit(5): a later directory overrides an earlier one.
+std::string text_of_service(const fs::path& root) {
+  std::string text;
+  std::map<fs::path, fs::path> drop_ins;
+  for (const char* const place : {"lib", "usr/lib", "run", "etc"}) {
+    const fs::path directory = root / place / "systemd/system";
+    text = content_of(directory / "corosync.service").value_or(text);
+    std::error_code none;
+    for (const auto& entry : fs::directory_iterator{directory / "corosync.service.d", none}) {
+      if (entry.path().extension() == ".conf") {
+        drop_ins[entry.path().filename()] = entry.path();
+      }
+    }
+  }
+  for (const auto& [name, path] : drop_ins) {
+    text += "\n" + content_of(path).value_or("");
+  }
+  // The init script of corosync 2 reads these itself.
+  std::vector<std::string> files = environment_files(text);
+  if (files.empty()) {
+    files = {"/etc/default/corosync", "/etc/sysconfig/corosync"};
+  }
+  for (const fs::path path : files) {
+    text += "\n" + content_of(root / path.relative_path()).value_or("");
+  }
+  return text;
+}
+
+// The service's sandbox hides other processes. This is for a corosync that was started by hand.
+std::optional<std::string> file_of_process(int pid) try {
+  std::istringstream line{content_of("/proc/" + std::to_string(pid) + "/cmdline").value_or("")};
+  std::vector<std::string> arguments;
+  for (std::string argument; std::getline(line, argument, '\0');) {
+    arguments.push_back(argument);
+  }
+  return file_among(arguments);
+} catch (const std::runtime_error&) {
+  return std::nullopt;
+}
+
+std::string path_of(const Search& search) {
+  if (search.path == "") {
+    throw std::runtime_error{"--corosync.config-file is empty"};
+  }
+  std::optional<std::string> path = search.path;
+  try {
+    path = path ? path : file_of_service(text_of_service(search.root), search.dialect);
+  } catch (const std::runtime_error& error) {
+    throw std::runtime_error{std::string{"a file of corosync's service cannot be read: "} +
+                             error.what() + "; set --corosync.config-file"};
+  }
+  path = path ? path : file_of_process(search.corosync);
+  if (path && !search.path &&
+      (!path->starts_with('/') || path->find_first_of("$%") != std::string::npos)) {
+    throw std::runtime_error{
+        "it is unknown which file corosync's -c names; set --corosync.config-file"};
+  }
+  return path.value_or("/etc/corosync/corosync.conf");
+}
+
+}  // namespace
+
+File read_file(const Search& search) {
+  File file{.dialect = search.dialect};
+  try {
+    const std::string path = path_of(search);
+    file.path = valid_utf8(path);
+    const auto content = content_of(path);
+    if (!content) {
+      throw std::runtime_error{"the exporter sees no such file"};
+    }
+    file.parsed = parse(*content, search.dialect);
+  } catch (const std::runtime_error& error) {
+    file.unreadable = error.what();
+  }
+  return file;
+}
+
+}  // namespace corosync_exporter::config

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// What corosync runs with. After a reload, cmap has what corosync was told: it also takes settings
+// that act only at a start, and it loses those whose lines were removed. So this keeps what it saw
+// before the reload, and corrects what it can observe.
+//
+// Pure. Threads: a plain value, for one run of corosync.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "config/keys.h"
+#include "kernel/sockets.h"
+#include "model/facts.h"
+
+namespace corosync_exporter::config {
+
+struct InForce {
+  Dialect dialect = Dialect::v3;
+  bool reloads_crypto = false;  // corosync 3.1 does, with knet
+  Keys keys{};
+  bool has_seen_start = false;  // the first keys were from before any reload
+  // Keys that have a value from an unseen reload or none at all, and cannot be observed.
+  std::set<std::string> unknown{};
+  bool operator==(const InForce&) const = default;
+};
+
+// Empty values are unknown.
+struct Observed {
+  std::optional<bool> is_knet{};
+  std::optional<std::vector<kernel::UdpSocket>> bound{};
+  std::map<model::LinkNumber, std::string> own_addresses{};
+  std::optional<model::Votes> votes{};
+  bool is_tie_breaker_due = false;  // a start with the loaded options would turn it on
+};
+
+// `state` with the keys that cmap has now.
+[[nodiscard]] InForce after_loading(InForce state, const Keys& loaded);
+// Only needed after a reload.
+[[nodiscard]] InForce corrected(InForce state, const Observed& observed);
+
+// Whether a reload puts `next`'s value of the key into force.
+[[nodiscard]] bool is_reloadable(const InForce& state, const Keys& next, std::string_view key);
+// Whether the key has the same effect in both.
+[[nodiscard]] bool has_same_effect(const InForce& state, const Keys& next, std::string_view key);
+
+}  // namespace corosync_exporter::config

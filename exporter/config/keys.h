@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// The settings below totem, nodelist and quorum, named as in cmap (cmap_keys(7)), whether they come
+// from there or from a file. Numbers are decimal texts. Pure.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace corosync_exporter::config {
+
+using Keys = std::map<std::string, std::string, std::less<>>;
+
+// The major version of corosync.
+enum class Dialect { v2, v3 };
+
+inline constexpr int most_links = 8;
+
+[[nodiscard]] std::optional<std::string> text_in(const Keys& keys, std::string_view key);
+[[nodiscard]] std::optional<std::uint64_t> number_in(const Keys& keys, std::string_view key);
+
+// The value to store: for a key that may hold a secret, only a digest.
+[[nodiscard]] std::string concealed(std::string_view key, std::string value);
+[[nodiscard]] bool is_secret(std::string_view key);
+
+// "nodelist.node.2."
+[[nodiscard]] std::string node_prefix(std::size_t position);
+// "totem.interface.1."
+[[nodiscard]] std::string link_prefix(int link);
+// "ring1_addr"
+[[nodiscard]] std::string address_field(int link);
+
+// The keys with this prefix, without it.
+[[nodiscard]] Keys keys_below(const Keys& keys, std::string_view prefix);
+// The fields of each entry of the node list.
+[[nodiscard]] std::vector<Keys> nodes_in(const Keys& keys);
+// Whether the node list has addresses for the link. Corosync 2 may have only its network.
+[[nodiscard]] bool has_link(const Keys& keys, int link);
+
+// The milliseconds that corosync adds to the token timeout for each node after the second.
+[[nodiscard]] std::uint64_t added_to_token(const Keys& keys, std::size_t nodes);
+
+// The value, or else corosync's default if that is known.
+[[nodiscard]] std::optional<std::string> value_of(const Keys& keys, std::string_view key,
+                                                  Dialect dialect);
+
+}  // namespace corosync_exporter::config

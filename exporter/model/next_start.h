@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// What corosync's next start would make of corosync.conf on the disk. Plain values.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/running_configuration.h"
+
+namespace corosync_exporter::model {
+
+struct FileError {
+  std::size_t line = 0;  // 0 if something is missing
+  std::string reason{};
+  bool operator==(const FileError&) const = default;
+};
+
+// A value is empty if it is not set. None is a secret.
+struct SettingChange {
+  std::string setting{};
+  std::optional<std::string> in_force{};
+  std::optional<std::string> next{};
+  bool needs_restart = false;  // of the whole cluster; otherwise a reload applies it
+  bool operator==(const SettingChange&) const = default;
+};
+
+struct NextStart {
+  std::string file{};          // empty if it is unknown
+  std::string not_compared{};  // why not
+  bool is_pending = false;     // it will be compared
+  std::optional<FileError> error{};
+  std::vector<SettingChange> changes{};
+  // If the file could be parsed; `quorum` only if it has a provider:
+  bool is_parsed = false;
+  std::optional<QuorumOptions> quorum{};
+  std::optional<DeviceConfiguration> device{};
+  std::vector<ListedNode> nodes{};
+  std::optional<ListedTwice> listed_twice{};
+  bool operator==(const NextStart&) const = default;
+};
+
+// Clauses with text of the file:
+// "line 7 of /etc/corosync/corosync.conf: totem.version must be 2". REQUIRES: it has an error.
+[[nodiscard]] std::string error_of(const NextStart& next);
+// totem.transport from "udpu" to "knet", and 2 more
+[[nodiscard]] std::string changes_of(const NextStart& next);
+
+}  // namespace corosync_exporter::model

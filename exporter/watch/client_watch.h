@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// Decides when to ask the kernel about corosync's clients, and turns its answers into events. It
+// makes no request to corosync.
+//
+// Threads: the loop's. Errors become the event ReadingFailed.
+#pragma once
+
+#include <array>
+#include <functional>
+#include <optional>
+
+#include "kernel/client_sockets.h"
+#include "kernel/sock_diag.h"
+#include "model/cluster_state.h"
+#include "model/events.h"
+#include "system/event_loop.h"
+#include "watch/whole_readings.h"
+
+namespace corosync_exporter::watch {
+
+class ClientWatch {
+ public:
+  using Report = std::function<void(model::Event)>;
+
+  // `state` must outlive it.
+  ClientWatch(EventLoop& loop, const model::ClusterState& state, Report report);
+
+  // Call it once for each poll, after its readings.
+  void poll();
+  // The connection to corosync has ended.
+  void forget();
+
+ private:
+  // Totem's messages in both directions, and the open and closed connections.
+  using Activity = std::array<std::optional<std::uint64_t>, 4>;
+
+  [[nodiscard]] bool may_have_changed(SteadyTime now);
+  void look_at_suspects();
+  void plan_next_look();
+  void fail(const std::exception& error);
+
+  const model::ClusterState& state_;
+  const Report report_;
+  std::optional<kernel::SockDiag> kernel_;  // empty after a failure
+  kernel::ClientSockets sockets_;
+  Activity activity_{};
+  bool was_active_ = true;
+  WholeReadings whole_;
+  Timer next_look_;
+};
+
+}  // namespace corosync_exporter::watch

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "watch/file_watch.h"
+
+#include <poll.h>
+#include <sys/eventfd.h>
+#include <sys/inotify.h>
+#include <unistd.h>
+
+#include <array>
+#include <chrono>
+#include <csignal>
+#include <exception>
+#include <memory>
+#include <optional>
+#include <thread>
+#include <utility>
+
+#include "base/descriptor.h"
+#include "base/mutex.h"
+#include "watch/cmap_keys.h"
+
+namespace corosync_exporter::watch {
+
+class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
+ public:
+  Worker(std::function<void()> wake, HostLookup::Resolve resolve)
+      : resolve_{resolve}, wake_{std::move(wake)} {}
+
+  void run() {
+    sigset_t all;
+    sigfillset(&all);
+    pthread_sigmask(SIG_SETMASK, &all, nullptr);  // signals are for the loop's thread
+    while (!is_stopped()) {
+      try {
+        look();
+      } catch (const std::exception&) {  // no memory: the next look may have some
+        is_watched_ = false;
+      }
+      wait();
+    }
+  }
+
+  void follow(const config::Search& search) {
+    const Lock lock{mutex_};
+    search_ = search;
+    eventfd_write(ordered_.get(), 1);
+  }
+
+  void stop() {
+    const Lock lock{mutex_};
+    wake_ = nullptr;
+    eventfd_write(ordered_.get(), 1);
+  }
+
+  std::shared_ptr<const config::File> newest() const {
+    const Lock lock{mutex_};
+    return newest_;
+  }
+
+ private:
+  bool is_stopped() const {
+    const Lock lock{mutex_};
+    return !wake_;
+  }
+
+  std::optional<config::Search> search() const {
+    const Lock lock{mutex_};
+    return search_;
+  }
+
+  void look() {
+    const auto wanted = search();
+    if (!wanted) {
+      return;
+    }
+    // The watches come before the reading that counts, so that no change is missed.
+    config::File file{.path = newest()->path};
+    for (bool is_first = true; is_first || file.path != watched_; is_first = false) {
+      watch(file.path);
+      file = read_file(*wanted);
+    }
+    for (const config::Keys& node : config::nodes_in(file.parsed.keys)) {
+      for (int link = 0; link < config::most_links; ++link) {
+        if (const auto host = config::text_in(node, config::address_field(link))) {
+          file.hosts[*host] = {};
+          file.is_pending = file.is_pending || is_host_name(*host);
+        }
+      }
+    }
+    if (!file.is_pending) {
+      add_addresses(file);  // without names, at once
+    }
+    const Lock lock{mutex_};
+    if (!file.is_pending || file.parsed != newest_->parsed) {
+      publish(file);  // what was said about the old file no longer holds
+    }
+    looks_again_ = is_resolving_;
+    // In another thread, so that this one sees a change while a name server hangs.
+    if (file.is_pending && !is_resolving_) {
+      std::thread{[self = shared_from_this(), file]() mutable { self->complete(file); }}.detach();
+      is_resolving_ = true;
+    }
+  }
+
+  void add_addresses(config::File& file) const {
+    for (auto& [host, addresses] : file.hosts) {
+      addresses = resolve_(host);
+    }
+    file.is_pending = false;
+  }
+
+  void complete(config::File& file) {
+    try {
+      add_addresses(file);
+      const Lock lock{mutex_};
+      if (file.parsed == newest_->parsed) {
+        publish(file);
+      }
+    } catch (const std::exception&) {  // no memory: the next look may have some
+    }
+    const Lock lock{mutex_};
+    is_resolving_ = false;
+    if (looks_again_) {
+      eventfd_write(ordered_.get(), 1);
+    }
+  }
+
+  // A file that is replaced needs a new watch.
+  void watch(const std::string& path) {
+    constexpr std::uint32_t changes = IN_CLOSE_WRITE | IN_ATTRIB | IN_MOVED_TO | IN_MOVE_SELF;
+    const std::filesystem::path directory = std::filesystem::path{path}.parent_path();
+    inotify_add_watch(events_.get(), "/etc/hosts", changes);
+    is_watched_ = inotify_add_watch(events_.get(), path.c_str(), changes) >= 0;
+    is_watched_ = inotify_add_watch(events_.get(), directory.c_str(), changes) >= 0 || is_watched_;
+    watched_ = path;
+  }
+
+  void publish(const config::File& file) REQUIRES(mutex_) {
+    if (file != *newest_ && wake_) {
+      newest_ = std::make_shared<const config::File>(file);
+      wake_();
+    }
+  }
+
+  void wait() {
+    using namespace std::chrono_literals;
+    // For the rest of a burst of changes, and so that a busy directory costs little.
+    constexpr auto pause = 20ms;
+    const std::chrono::milliseconds limit = is_watched_ || watched_.empty() ? 60s : 5s;
+    std::array<pollfd, 2> ready{{{ordered_.get(), POLLIN, 0}, {events_.get(), POLLIN, 0}}};
+    poll(ready.data(), ready.size(), static_cast<int>(limit.count()));
+    if (ready.back().revents != 0) {
+      std::this_thread::sleep_for(pause);
+    }
+    constexpr std::size_t room = 4096;
+    std::array<char, room> ignored{};
+    for (const pollfd& one : ready) {
+      while (read(one.fd, ignored.data(), ignored.size()) > 0) {
+      }
+    }
+  }
+
+  const HostLookup::Resolve resolve_;
+  const Descriptor ordered_{eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)};
+  // Used by the thread only:
+  const Descriptor events_{inotify_init1(IN_CLOEXEC | IN_NONBLOCK)};
+  std::string watched_;
+  bool is_watched_ = false;
+
+  mutable Mutex mutex_;
+  std::function<void()> wake_ GUARDED_BY(mutex_);  // empty: the thread ends
+  std::optional<config::Search> search_ GUARDED_BY(mutex_);
+  bool is_resolving_ GUARDED_BY(mutex_) = false;
+  bool looks_again_ GUARDED_BY(mutex_) = false;  // once the names are resolved
+  std::shared_ptr<const config::File> newest_ GUARDED_BY(mutex_) =
+      std::make_shared<const config::File>(config::File{.is_pending = true});
+};
+
+FileWatch::FileWatch(std::function<void()> wake, HostLookup::Resolve resolve)
+    : worker_{std::make_shared<Worker>(std::move(wake), resolve)} {
+  std::thread{[worker = worker_] { worker->run(); }}.detach();
+}
+
+FileWatch::~FileWatch() { worker_->stop(); }
+
+void FileWatch::follow(const config::Search& search) { worker_->follow(search); }
+
+std::shared_ptr<const config::File> FileWatch::newest() const { return worker_->newest(); }
+
+}  // namespace corosync_exporter::watch

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "watch/key_values.h"
+
+#include <arpa/inet.h>
+
+#include <string>
+#include <utility>
+
+#include "watch/cmap_keys.h"
+
+namespace corosync_exporter::watch {
+
+using namespace model;
+using config::Dialect;
+using config::Keys;
+using config::number_in;
+using config::text_in;
+
+namespace {
+
+std::optional<std::uint32_t> votes_in(const Keys& keys, std::string_view key) {
+  const auto number = number_in(keys, key);
+  return number ? std::optional{static_cast<std::uint32_t>(*number)} : std::nullopt;
+}
+
+// Corosync 2 takes the IPv4 address of ring 0 (totemip_iface_check in totemip.c), unless each node
+// has its own totem.nodeid.
+std::optional<NodeId> id_of(const Keys& node, const Keys& keys, Dialect dialect) {
+  constexpr std::uint32_t without_high_bit = 0x7fff'ffff;
+  if (const auto number = number_in(node, "nodeid")) {
+    return NodeId{static_cast<std::uint32_t>(*number)};
+  }
+  in_addr address{};
+  if (dialect != Dialect::v2 || keys.contains("totem.nodeid") ||
+      inet_pton(AF_INET, text_in(node, "ring0_addr").value_or("").c_str(), &address) != 1) {
+    return std::nullopt;
+  }
+  const std::uint32_t id = ntohl(address.s_addr);
+  return NodeId{text_in(keys, "totem.clear_node_high_bit") == "yes" ? id & without_high_bit : id};
+}
+
+}  // namespace
+
+std::vector<ListedNode> listed_nodes(const Keys& keys, Dialect dialect) {
+  std::vector<ListedNode> nodes;
+  for (const Keys& fields : config::nodes_in(keys)) {
+    ListedNode node{.id = id_of(fields, keys, dialect),
+                    .name = text_in(fields, "name").value_or("")};
+    for (LinkNumber link = 0; link < config::most_links; ++link) {
+      if (auto address = text_in(fields, config::address_field(link))) {
+        node.links.push_back({.number = link, .configured = *std::move(address)});
+      }
+    }
+    nodes.push_back(std::move(node));
+  }
+  return nodes;
+}
+
+std::map<NodeId, NodeConfiguration> configured_nodes(const Keys& keys, Dialect dialect) {
+  std::map<NodeId, NodeConfiguration> nodes;
+  for (std::size_t position = 0; const ListedNode& listed : listed_nodes(keys, dialect)) {
+    const std::string prefix = config::node_prefix(position++);
+    if (!listed.id && dialect == Dialect::v2) {
+      return {};
+    }
+    if (listed.id) {
+      NodeConfiguration& node = nodes[*listed.id];
+      // Prometheus would drop an empty label.
+      node = {.name = listed.name.empty()
+                          ? text_in(keys, prefix + "ring0_addr").value_or(to_string(*listed.id))
+                          : listed.name,
+              .configured = true,
+              .votes = votes_in(keys, prefix + "quorum_votes").value_or(1)};
+      for (const ListedLink& link : listed.links) {
+        node.addresses.push_back(link.configured);
+      }
+    }
+  }
+  return nodes;
+}
+
+// The keys and defaults of votequorum_readconfig in votequorum.c.
+QuorumOptions quorum_options(const Keys& keys, const std::vector<ListedNode>& nodes) {
+  const auto is_on = [&](const char* key) { return number_in(keys, key) > 0U; };
+  QuorumOptions options{.lists_this_node = keys.contains("nodelist.local_node_pos"),
+                        .expected_votes_tracking = is_on("quorum.expected_votes_tracking"),
+                        .two_node = is_on("quorum.two_node"),
+                        .last_man_standing = is_on("quorum.last_man_standing"),
+                        .auto_tie_breaker = is_on("quorum.auto_tie_breaker"),
+                        .allow_downscale = is_on("quorum.allow_downscale"),
+                        .has_device = device_in(keys).has_value(),
+                        .device_votes = votes_in(keys, "quorum.device.votes")};
+  for (std::size_t position = 0; position < nodes.size(); ++position) {
+    options.node_votes.push_back(
+        votes_in(keys, config::node_prefix(position) + "quorum_votes").value_or(1));
+  }
+  if (is_on("quorum.expected_votes")) {
+    options.expected_votes = votes_in(keys, "quorum.expected_votes");
+  }
+  if (keys.contains("quorum.wait_for_all")) {
+    options.wait_for_all = is_on("quorum.wait_for_all");
+  }
+  const TieBreaker breaker =
+      parse_tie_breaker(text_in(keys, "quorum.auto_tie_breaker_node").value_or("lowest"));
+  options.has_invalid_tie_breaker_node =
+      breaker == TieBreaker{.kind = TieBreaker::Kind::list, .list = {}};
+  options.tie_breakers = tie_breakers_among(nodes, breaker);
+  return options;
+}
+
+// Like votequorum, takes a quorum device as configured if it has a model (votequorum.c).
+std::optional<DeviceConfiguration> device_in(const Keys& keys) {
+  const Keys fields = config::keys_below(keys, "quorum.device.");
+  DeviceConfiguration device{.model = text_in(fields, "model").value_or(""),
+                             .host = text_in(fields, "net.host").value_or(""),
+                             .algorithm = text_in(fields, "net.algorithm").value_or("")};
+  const auto timeout = [&](const char* key, std::chrono::milliseconds by_default) {
+    const auto count = number_in(fields, key);
+    return count ? std::chrono::milliseconds{static_cast<std::uint32_t>(*count)} : by_default;
+  };
+  device.timeout = timeout("timeout", device.timeout);
+  device.sync_timeout = timeout("sync_timeout", device.sync_timeout);
+  if (text_in(fields, "heuristics.mode").value_or("off") != "off") {
+    device.heuristics_timeout = timeout("heuristics.sync_timeout", device.sync_timeout / 2);
+  }
+  return device.model.empty() ? std::nullopt : std::optional{std::move(device)};
+}
+
+// totem_get_crypto in totemconfig.c.
+std::optional<Crypto> crypto_in(const Keys& keys, Dialect dialect, bool may_lack_keys) {
+  const auto value = [&](const char* key) { return value_of(keys, key, dialect).value_or(""); };
+  const bool has_cipher = keys.contains("totem.crypto_cipher");
+  const bool has_hash = keys.contains("totem.crypto_hash");
+  Crypto crypto{.model = dialect == Dialect::v2 ? "nss" : value("totem.crypto_model"),
+                .cipher = value("totem.crypto_cipher"),
+                .hash = value("totem.crypto_hash")};
+  if (dialect == Dialect::v2) {
+    if (may_lack_keys && !(has_cipher && has_hash)) {
+      return std::nullopt;
+    }
+  } else if (value("totem.transport") == "knet" && !has_cipher && !keys.contains("totem.secauth")) {
+    // Versions differ in their default. knet counts signed packets as encrypted ones, so its
+    // statistics do not show the cipher.
+    crypto.cipher = "unknown";
+    return crypto.hash == "none" ? std::nullopt : std::optional{crypto};
+  } else if (!has_hash && crypto.cipher != "none") {
+    crypto.hash = "sha256";
+  }
+  if (crypto.cipher == "none" && crypto.hash == "none") {
+    crypto.model = "none";
+  }
+  return crypto;
+}
+
+}  // namespace corosync_exporter::watch

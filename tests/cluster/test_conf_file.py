@@ -1,0 +1,128 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""The exporter reads corosync.conf as corosync does: files as people save them, and as the vendors' tools write
+them. If corosync refuses a file, so does the exporter; if it starts, the file does not differ from what is in force."""
+
+import re
+import subprocess
+
+import case
+import lone_corosync
+from lab import IS_COROSYNC_2, corosync_conf
+from test_checks import LoneCase
+
+ABOUT_THE_FILE = {'will_not_start', 'restart_changes'}
+
+
+def variants(conf):
+    def changed(old, new):
+        assert old in conf, old
+        return conf.replace(old, new, 1)
+
+    def in_totem(lines):
+        return changed('totem {\n', f'totem {{\n{lines}\n')
+    nodelist = re.search(r'(?s)nodelist \{.*?\n\}\n', conf)[0]
+    return {
+        'CRLF': conf.replace('\n', '\r\n'),
+        'two CRs': conf.replace('\n', '\r\r\n'),
+        'no last line end': conf.rstrip(),
+        'tabs and trailing blanks': conf.replace('    ', '\t').replace('\n', ' \t\n'),
+        'odd spacing': conf.replace(': ', '  :').replace(' {', '{'),
+        'comments': '# a {\n' + in_totem('  # token: } x'),
+        'a comment after a number': changed('token: 1000', 'token: 1000 # ms'),
+        'a comment after a name': changed('cluster_name: lab', 'cluster_name: lab # ours'),
+        'a comment after an opening brace': changed('totem {', 'totem { # the ring'),
+        'a comment after a closing brace': changed('\n}\n', '\n} # totem\n'),
+        'a brace on its own line': changed('totem {', 'totem\n{'),
+        'a section on one line': conf + 'resources { watchdog_device: off }\n',
+        'a colon before the brace': changed('totem {', 'totem: {'),
+        'a byte order mark': '\ufeff' + conf,
+        'a no-break space': changed('    token', '\u00a0token'),
+        'an equals sign': changed('token: 1000', 'token=1000'),
+        'a semicolon': changed('token: 1000', 'token: 1000;'),
+        'quotes': changed('crypto_cipher: aes256', 'crypto_cipher: "aes256"'),
+        'a sign and zeros': changed('token: 1000', 'token: +01000'),
+        'a negative number': changed('token: 1000', 'token: -1'),
+        'an empty value': in_totem('remark:'),
+        'an empty number': in_totem('join:'),
+        'a long comment': '#' * 600 + '\n' + conf,
+        'the longest line': '#' * 510 + '\n' + conf,
+        'a zero byte': in_totem('remark: a\0b'),
+        'a setting twice': in_totem('token: 2000'),
+        'repeated sections': conf + 'totem {\ntoken: 2000\n}\nquorum {\nwait_for_all: 1\n}\n',
+        'a second node list': conf + nodelist.replace('node2', 'other'),
+        'unknown settings': in_totem('novel: 1').replace('nodeid: 1\n', 'nodeid: 1\nsite: a\n')
+        .replace('quorum {\n', 'quorum {\nnovel: b\n'),
+        'a missing brace': conf.rstrip()[:-1],
+        'a brace too many': conf + '}\n',
+        'no version': changed('    version: 2\n', ''),
+        'a short timeout': in_totem('join: 10'),
+        'a token in seconds': changed('token: 1000', 'token: 10'),
+        'a token too short for its retransmits': changed('token: 1000', 'token: 125'),
+        'the shortest token': changed('token: 1000', 'token: 210' if IS_COROSYNC_2 else 'token: 126'),
+        'a short hold': in_totem('hold: 13'),
+        'a join longer than the consensus': in_totem('join: 1201'),
+        'a join as long as the consensus': in_totem('join: 1200'),
+        'IPv4 and IPv6': changed('10.77.0.2', 'fd00::2'),
+        'a cipher without a hash': changed('crypto_hash: sha256', 'crypto_hash: none'),
+        'a wrong value in logging': changed('to_syslog: no', 'debug: yes'),
+        'a subsystem without its name': changed('        subsys: QUORUM\n', ''),
+    }
+
+
+class ConfFileTest(LoneCase):
+    def about_the_file(self, *flags):
+        return lone_corosync.findings_once(self.lab, 1, *flags).keys() & ABOUT_THE_FILE
+
+    def is_accepted(self, file):
+        how = ('env', f'COROSYNC_MAIN_CONFIG_FILE={file}', 'corosync', '-t') if IS_COROSYNC_2 else (
+            'corosync', '-t', '-c', file)
+        return subprocess.run(self.lab.command(1, *how), capture_output=True).returncode == 0
+
+    def test_files_as_people_save_them(self):
+        plain = corosync_conf(2)
+        file = self.work / 'variant.conf'
+        accepted = {}
+        with lone_corosync.started(self.lab, 1, plain):
+            for name, text in variants(plain).items():
+                file.write_text(text, newline='')
+                if self.is_accepted(file):
+                    accepted[name] = text
+                    continue
+                with self.subTest(refused=name):
+                    self.assertIn('will_not_start', self.about_the_file(f'--corosync.config-file={file}'))
+        self.assertLessEqual({'CRLF', 'comments', 'repeated sections'}, accepted.keys())
+        self.assertNotIn('a missing brace', accepted)
+        for name, text in accepted.items():
+            with self.subTest(accepted=name), lone_corosync.started(self.lab, 1, text):
+                self.assertEqual(self.about_the_file(), set())
+
+    def test_the_files_of_the_vendors_do_not_differ_from_themselves_nor_after_a_reload(self):
+        plain = {'crypto_cipher': None, 'crypto_hash': None, 'transport': None, 'token': None}
+        if IS_COROSYNC_2:
+            files = {'pcs': (plain | {'secauth': 'off', 'transport': 'udpu'}, ''),
+                     'crmsh': ({'transport': None, 'clear_node_high_bit': 'yes', 'join': 60, 'secauth': 'on'},
+                               'ringnumber: 0\nbindnetaddr: 10.77.0.0\nmcastaddr: 239.1.2.3\nmcastport: 5405\nttl: 1'),
+                     'multicast by default': ({'transport': None}, '')}
+        else:
+            files = {'pvecm': (plain | {'secauth': 'on', 'config_version': 2, 'ip_version': 'ipv4-6',
+                                        'link_mode': 'passive'}, 'linknumber: 0'),
+                     'pcs': ({'token': None, 'cluster_uuid': '8a1c'}, ''),
+                     'crmsh': ({'join': 60, 'max_messages': 20, 'token_retransmits_before_loss_const': 10}, ''),
+                     'multicast': (plain | {'transport': 'udp'}, '')}
+        for name, (totem, interface) in files.items():
+            text = corosync_conf(2, totem=totem, quorum={'two_node': 1}, votes={1: 1, 2: 1})
+            text += f'totem {{\ninterface {{\n{interface}\n}}\n}}\n' if interface else ''
+            with self.subTest(name), lone_corosync.started(self.lab, 1, text):
+                self.assertEqual(self.about_the_file(), set())
+                checksum = re.search(r'(?m)^corosync_config_checksum .*', self.once())[0]
+                self.assertIsNotNone(self.lab.run(1, 'corosync-cfgtool', '-R'))
+                self.assertEqual(self.about_the_file(), set())
+                self.assertIn(checksum, self.once())
+
+    def once(self):
+        return self.lab.run(1, case.exporter.program(), '--once')
+
+
+if __name__ == '__main__':
+    case.main()

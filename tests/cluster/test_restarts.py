@@ -1,0 +1,129 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Changes one setting of corosync.conf(5), and asks `may-stop --strict --local`: before a reload, after it, and with
+exporters that started after it. Each yes is put to the test by a restart of that node.
+
+COROSYNC_EXPORTER_SETTINGS selects them: SEED:COUNT (default 1:3), or all."""
+
+import os
+import random
+import time
+
+import case
+import lab
+from maintenance import MaintenanceCase, address_of
+from waiting import wait_until
+
+NODE = 3
+
+
+def totem(**values):
+    return lambda conf: conf + lab.conf_lines({'totem': values})
+
+
+def link(**values):
+    return totem(interface={'ringnumber' if lab.IS_COROSYNC_2 else 'linknumber': 0} | values)
+
+
+def quorum(**values):
+    return lambda conf: conf + lab.conf_lines({'quorum': values})
+
+
+def text(old, new):
+    return lambda conf: conf.replace(old, new)
+
+
+CHANGES = {
+    **{f'{name}: {value}': totem(**{name: value}) for name, value in (
+        ('version', 3), ('cluster_name', 'other'), ('config_version', 4), ('config_version', 6), ('transport', 'udp'),
+        ('ip_version', 'ipv6'), ('crypto_cipher', 'aes128'), ('crypto_cipher', 'none'), ('crypto_hash', 'sha512'),
+        ('crypto_model', 'openssl'), ('keyfile', '/none'), ('link_mode', 'rr'), ('link_mode', 'none'),
+        ('netmtu', 1200), ('knet_compression_model', 'zlib'), ('token', 2000), ('token', 20), ('token_coefficient', 0),
+        ('consensus', 40), ('join', 100), ('hold', 1), ('max_messages', 5), ('block_unlisted_ips', 'no'),
+        ('clear_node_high_bit', 'yes'), ('threads', 2))},
+    **{f'interface {name}: {value}': link(**{name: value}) for name, value in (
+        ('mcastport', 5500), ('ttl', 2), ('knet_transport', 'sctp'), ('knet_link_priority', 5),
+        ('knet_pong_count', 3))},
+    **{f'{name}: {value}': quorum(**{name: value}) for name, value in (
+        ('expected_votes', 9), ('two_node', 1), ('wait_for_all', 1), ('last_man_standing', 1),
+        ('auto_tie_breaker', 1), ('allow_downscale', 1), ('provider', 'other'))},
+    'udpu': lambda conf: totem(**lab.UDPU)(conf),
+    'no transport': lambda conf: conf.replace('    transport: knet\n', '').replace('    transport: udpu\n', ''),
+    'no encryption': lambda conf: ''.join(line for line in conf.splitlines(True) if 'crypto_' not in line),
+    'no provider': text('    provider: corosync_votequorum\n', ''),
+    'a device': quorum(device={'model': 'net'}, last_man_standing=1),
+    'its address': text(address_of(NODE), '10.77.0.33'),
+    "another node's address": text(address_of(1), '10.77.0.11'),
+    'its name as address': text(address_of(NODE), f'node{NODE}'),
+    'its id': text(f'nodeid: {NODE}', 'nodeid: 7'),
+    'its name': text(f'name: node{NODE}', 'name: other'),
+    'its votes': text(f'nodeid: {NODE}\n', f'nodeid: {NODE}\nquorum_votes: 2\n'),
+    'its entry': lambda conf: conf.replace(lab.entry_of(NODE, conf), ''),
+    'a log file in no directory': text('/var/log/corosync/', '/none/'),
+}
+
+
+def chosen():
+    choice = os.environ.get('COROSYNC_EXPORTER_SETTINGS', '1:3')
+    if choice == 'all':
+        return list(CHANGES)
+    seed, count = map(int, choice.split(':'))
+    return random.Random(seed).sample(list(CHANGES), count)
+
+
+class RestartsTest(MaintenanceCase):
+    CONF = {'totem': {'config_version': 5}}
+
+    def start_anew(self):
+        for exporter in self._exporters:
+            exporter.stop()
+        self._exporters = []
+        self.start_exporters()
+
+    def says_yes(self):
+        """What it says once the exporters have read the change."""
+        time.sleep(2)
+        for _ in range(10):
+            done = self.run_script(NODE, ['--strict', '--local'])
+            passing = ('is busy', 'been read yet', 'no recent proof', 'answered yet')
+            if not any(words in done.stdout for words in passing):
+                break
+            time.sleep(1)
+        return done.returncode == 0
+
+    def assert_it_comes_back(self):
+        self.lab.stop(NODE)
+        self.lab.start(NODE)
+        for node in self.lab.nodes:
+            wait_until(lambda: (status := self.lab.status(node)) and status.quorate and status.members == 3,
+                       lab.SETTLE_SECONDS, f'node {node} sees all nodes again', pause=0.25)
+
+    def try_out(self, conf):
+        """Returns the three answers."""
+        for node in self.lab.nodes:
+            (self.lab.etc(node) / 'corosync.conf').write_text(conf)
+        answers = [self.says_yes()]
+        if answers[0]:
+            self.assert_it_comes_back()
+            self.start_anew()
+        self.lab.run(1, 'timeout', '10', 'corosync-cfgtool', '-R')
+        answers.append(self.says_yes())
+        self.start_anew()
+        answers.append(self.says_yes())
+        if any(answers[1:]):
+            self.assert_it_comes_back()
+        return answers
+
+    def test_after_a_yes_the_node_comes_back(self):
+        self.start_anew()
+        self.assertEqual(self.try_out(self.lab.conf() + '# a comment\n'), [True] * 3)
+        for name in chosen():
+            with self.subTest(name):
+                self.lab.restart(self.lab.conf(), kills=True)
+                self.start_anew()
+                self.wait_for_script(NODE, ['--strict', '--local'], 0)
+                print(f'{name}: {self.try_out(CHANGES[name](self.lab.conf()))}', flush=True)
+
+
+if __name__ == '__main__':
+    case.main('curl')

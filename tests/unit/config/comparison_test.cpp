@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "config/comparison.h"
+
+#include <gtest/gtest.h>
+
+#include <string>
+
+namespace corosync_exporter::config {
+namespace {
+
+using model::NodeId;
+
+// An empty value removes the key.
+Keys with(const Keys& changes) {
+  Keys keys{{"totem.version", "2"},
+            {"totem.cluster_name", "lab"},
+            {"quorum.provider", "corosync_votequorum"},
+            {"nodelist.node.0.nodeid", "1"},
+            {"nodelist.node.0.ring0_addr", "10.0.0.1"},
+            {"nodelist.node.1.nodeid", "2"},
+            {"nodelist.node.1.ring0_addr", "beta"}};
+  for (const auto& [key, value] : changes) {
+    keys[key] = concealed(key, value);
+  }
+  std::erase_if(keys, [](const auto& key) { return key.second.empty(); });
+  return keys;
+}
+
+InForce started(const Keys& changes = {}, Dialect dialect = Dialect::v3) {
+  return after_loading(
+      {.dialect = dialect, .reloads_crypto = dialect == Dialect::v3, .has_seen_start = true},
+      with(changes));
+}
+
+InForce found_after_a_reload(const Keys& changes, const Observed& observed) {
+  return corrected(after_loading({.reloads_crypto = true}, with(changes)), observed);
+}
+
+// A "!" marks what needs a restart.
+std::string changes(const InForce& now, const Keys& next, const Nodes& nodes = {}) {
+  const File file{
+      .dialect = now.dialect,
+      .parsed = {.keys = with(next)},
+      .hosts = {{"10.0.0.1", {"10.0.0.1"}}, {"10.0.0.2", {"10.0.0.2"}}, {"beta", {"10.0.0.2"}}}};
+  std::string text;
+  for (const model::SettingChange& change : compare(now, nodes, file)) {
+    text += change.setting + ": " + change.in_force.value_or("-") + " > " +
+            change.next.value_or("-") + (change.needs_restart ? "!" : "") + ";";
+  }
+  return text;
+}
+
+TEST(ComparisonTest, EachSettingCountsUnlessItIsKnownToBeHarmless) {
+  EXPECT_EQ(changes(started(), {{"totem.token", "5000"}, {"totem.novel", "1"}}),
+            "totem.novel: - > 1!;totem.token: - > 5000;");
+  EXPECT_EQ(changes(started(), {{"totem.transport", "knet"},
+                                {"totem.cluster_uuid", "a"},
+                                {"totem.interface.0.mcastport", "5405"},
+                                {"quorum.two_node", "0"},
+                                {"nodelist.node.1.quorum_votes", "1"}}),
+            "");
+  EXPECT_EQ(changes(started({{"totem.secauth", "on"}}),
+                    {{"totem.crypto_cipher", "aes256"}, {"totem.crypto_hash", "sha256"}}),
+            "");
+  EXPECT_EQ(changes(started({{"totem.ip_dscp", "34"}}), {{"totem.ip_dscp", "af41"}}), "");
+}
+
+TEST(ComparisonTest, ShowsNoSecret) {
+  EXPECT_EQ(changes(started({{"totem.key", "old"}}), {{"totem.key", "new"}}),
+            "totem.key: hidden > another hidden value;");
+}
+
+TEST(ComparisonTest, AddressesCountAndNotTheirSpelling) {
+  const auto with_beta_at = [](const char* address) {
+    return Nodes{.addresses = {{{NodeId{2}, 0}, address}}};
+  };
+  EXPECT_EQ(
+      changes(started(), {{"nodelist.node.1.ring0_addr", "10.0.0.2"}}, with_beta_at("10.0.0.2")),
+      "");
+  EXPECT_EQ(changes(started(), {}, with_beta_at("10.0.0.9")),
+            "ring0_addr of beta: 10.0.0.9 > beta (10.0.0.2)!;");
+}
+
+TEST(ComparisonTest, TheOwnIdAndVotesAreThoseObserved) {
+  EXPECT_EQ(changes(started(), {}, {.self = NodeId{7}}),
+            "the nodeid of this node: 7 > not in the node list!;");
+  EXPECT_EQ(changes(started(), {}, {.self = NodeId{1}, .own_votes = 3}),
+            "quorum_votes of 10.0.0.1: 3 > 1;");
+}
+
+TEST(ComparisonTest, WhatCorosync2WritesItselfIsNoDifference) {
+  EXPECT_EQ(changes(started({{"totem.interface.0.mcastaddr", "239.192.2.214"},
+                             {"totem.interface.0.mcastport", "5405"},
+                             {"totem.interface.0.bindnetaddr", "10.0.0.1"}},
+                            Dialect::v2),
+                    {}),
+            "");
+}
+
+TEST(InForceTest, AReloadAppliesOnlyWhatItCan) {
+  const Keys next{{"totem.token", "5000"}, {"totem.link_mode", "rr"}, {"totem.cluster_name", ""}};
+  EXPECT_EQ(changes(after_loading(started(), with(next)), next),
+            "totem.cluster_name: lab > -!;totem.link_mode: passive > rr!;");
+  const Keys link{{"nodelist.node.0.ring1_addr", "10.0.0.1"}, {"totem.interface.1.mcastport", "7"}};
+  EXPECT_EQ(changes(after_loading(started(), with(link)), link), "");
+}
+
+TEST(InForceTest, AfterAnUnseenReloadItIsObserved) {
+  const Keys next{{"totem.secauth", "on"},
+                  {"quorum.last_man_standing", "1"},
+                  {"totem.interface.0.mcastport", "7"}};
+  const InForce now =
+      found_after_a_reload(next, {.is_knet = false,
+                                  .bound = {{{"10.0.0.1", 5405}, {"10.0.0.1", 40000}}},
+                                  .own_addresses = {{0, "10.0.0.1"}},
+                                  .votes = model::Votes{}});
+  EXPECT_EQ(now.keys, with({{"totem.transport", "udpu"}}));
+  EXPECT_TRUE(now.unknown.empty());
+}
+
+TEST(InForceTest, WhatCannotBeObservedIsUnknown) {
+  EXPECT_EQ(found_after_a_reload({}, {.is_knet = false}).keys.at("totem.transport"), "unknown");
+  EXPECT_TRUE(
+      found_after_a_reload({{"totem.link_mode", "rr"}}, {}).unknown.contains("totem.link_mode"));
+  EXPECT_TRUE(found_after_a_reload({{"totem.link_mode", "passive"}}, {}).unknown.empty());
+}
+
+}  // namespace
+}  // namespace corosync_exporter::config

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "config/disk.h"
+
+#include <gtest/gtest.h>
+#include <sys/stat.h>
+
+#include <fstream>
+#include <string>
+
+#include "temporary.h"
+
+namespace corosync_exporter::config {
+namespace {
+
+class DiskTest : public ::testing::Test {
+ protected:
+  std::string write(const std::string& name, const std::string& text) const {
+    const std::filesystem::path path = root / name;
+    std::filesystem::create_directories(path.parent_path());
+    std::ofstream{path} << text;
+    return path;
+  }
+  [[nodiscard]] std::string found(Dialect dialect = Dialect::v3) const {
+    return read_file({.dialect = dialect, .root = root}).path;
+  }
+
+  const TemporaryDirectory directory;
+  const std::filesystem::path root = directory.path();
+};
+
+TEST_F(DiskTest, TakesTheFileThatTheServiceNames) {
+  write("lib/systemd/system/corosync.service",
+        "[Service]\nEnvironmentFile=-/etc/sysconfig/corosync\n"
+        "ExecStart=/usr/sbin/corosync -f $COROSYNC_OPTIONS\n");
+  write("etc/sysconfig/corosync", "#COROSYNC_OPTIONS=\"-c /a\"\n");
+  EXPECT_EQ(found(), "/etc/corosync/corosync.conf");
+  write("etc/sysconfig/corosync",
+        "COROSYNC_OPTIONS=\"-c /a\"\nexport COROSYNC_MAIN_CONFIG_FILE='/b'");
+  EXPECT_EQ(found(), "/a");
+  EXPECT_EQ(found(Dialect::v2), "/b");
+  write("etc/systemd/system/corosync.service.d/own.conf",
+        "ExecStart=\nExecStart=/sbin/corosync \\\n -fc/c\n");
+  EXPECT_EQ(found(), "/c");
+  write("etc/systemd/system/corosync.service.d/own.conf", "ExecStart=/sbin/corosync -c %E/d\n");
+  EXPECT_EQ(found(), "");
+}
+
+TEST_F(DiskTest, SaysWhyAFileWasNotRead) {
+  const auto why = [](const std::string& path) { return read_file({.path = path}).unreadable; };
+  ASSERT_EQ(mkfifo((root / "pipe").c_str(), S_IRWXU), 0);
+  EXPECT_EQ(why(write("fits", std::string(largest_file, '\n'))), "");
+  EXPECT_EQ(why(write("large", std::string(largest_file + 1, '\n'))), "it is larger than 1 MiB");
+  EXPECT_EQ(why(root / "pipe"), "it is a pipe");
+  EXPECT_EQ(why(root), "Is a directory");
+  EXPECT_EQ(why(root / "none"), "the exporter sees no such file");
+  EXPECT_EQ(why(""), "--corosync.config-file is empty");
+}
+
+}  // namespace
+}  // namespace corosync_exporter::config

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// tests/cluster/test_conf_file.py compares the parser with a real corosync.
+#include "config/parser.h"
+
+#include <gtest/gtest.h>
+
+#include <string>
+
+namespace corosync_exporter::config {
+namespace {
+
+std::optional<std::size_t> refused_at(const std::string& text, Dialect dialect = Dialect::v3) {
+  const auto error = parse(text, dialect).error;
+  return error ? std::optional{error->line} : std::nullopt;
+}
+
+TEST(ParserTest, NamesTheKeysAsCmapDoes) {
+  const Parsed parsed = parse(
+      "totem {\r\n\ttoken : +0500 \r\n  # token: 1\r\n interface {\nmcastport: 7\nlinknumber: "
+      "1\n}\n}\n"
+      "logging {\ndebug: on\n}\nnodelist {\nnode {\nname: a:b\n}\nnode {\nname: c\n}\n}\n"
+      "totem: {\ncluster_name: x # y\n}",
+      Dialect::v3);
+  EXPECT_EQ(parsed.error, std::nullopt);
+  EXPECT_EQ(parsed.keys, (Keys{{"totem.token", "500"},
+                               {"totem.interface.1.mcastport", "7"},
+                               {"nodelist.node.0.name", "a:b"},
+                               {"nodelist.node.1.name", "c"},
+                               {"totem.cluster_name", "x # y"}}));
+  EXPECT_EQ(parsed.lines.at("totem.interface.1.mcastport"), 5U);
+}
+
+TEST(ParserTest, Corosync2ForgivesMore) {
+  for (const std::string& line :
+       {std::string{"words"}, "a: " + std::string(600, 'b'), std::string{"a b: c"}}) {
+    EXPECT_EQ(refused_at("totem {\n" + line + "\n}\n"), 2U) << line;
+    EXPECT_EQ(refused_at("totem {\n" + line + "\n}\n", Dialect::v2), std::nullopt) << line;
+  }
+  EXPECT_EQ(refused_at("totem {\n} # end\n"), 2U);
+  EXPECT_EQ(refused_at("totem {\n} # end\n", Dialect::v2), std::nullopt);
+  EXPECT_EQ(refused_at("nodelist {\nnode {\n}\n}\n", Dialect::v2), 3U);
+}
+
+TEST(ParserTest, AnOpenSectionIsReportedWhereItBegins) {
+  EXPECT_EQ(refused_at("quorum {\n}\ntotem {\nversion: 2\n"), 3U);
+}
+
+TEST(ParserTest, KeepsNoSecret) {
+  EXPECT_EQ(parse("totem {\nkey: hunter\n}", Dialect::v3).keys.at("totem.key").find("hunter"),
+            std::string::npos);
+  EXPECT_EQ(parse("totem {\ntoken: hunter\n}", Dialect::v3).error.value().reason.find("hunter"),
+            std::string::npos);
+}
+
+}  // namespace
+}  // namespace corosync_exporter::config

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// On the real kernel.
+#include "kernel/sock_diag.h"
+
+#include <gtest/gtest.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+
+#include <algorithm>
+#include <array>
+#include <vector>
+
+namespace corosync_exporter::kernel {
+namespace {
+
+Inode inode_of(const Descriptor& socket) {
+  struct stat status {};
+  EXPECT_EQ(fstat(socket.get(), &status), 0);
+  return static_cast<Inode>(status.st_ino);
+}
+
+TEST(SockDiagTest, ShowsThePeerAndTheUnreadBytesAmongManySockets) {
+  std::vector<Descriptor> ends;
+  while (ends.size() < 900) {  // more than one part of an answer holds
+    std::array<int, 2> pair{};
+    ASSERT_EQ(socketpair(AF_UNIX, SOCK_STREAM, 0, pair.data()), 0);
+    ends.emplace_back(pair[0]);
+    ends.emplace_back(pair[1]);
+  }
+  ASSERT_EQ(write(ends[0].get(), "abc", 3), 3);
+  const Inode reader = inode_of(ends[1]);
+
+  SockDiag kernel;
+  const auto all = kernel.unix_sockets();
+  const auto mine = own_sockets();
+  for (const Descriptor& end : ends) {
+    EXPECT_TRUE(mine.contains(inode_of(end)));
+  }
+  const auto found = std::ranges::find(all, reader, &UnixSocket::inode);
+  ASSERT_NE(found, all.end());
+  EXPECT_GE(all.size(), ends.size());
+  EXPECT_EQ(found->peer, inode_of(ends[0]));
+  EXPECT_EQ(found->unread, 3U);
+  EXPECT_EQ(kernel.unread(reader), 3U);
+  ends.clear();
+  EXPECT_EQ(kernel.unread(reader), std::nullopt);
+}
+
+}  // namespace
+}  // namespace corosync_exporter::kernel
