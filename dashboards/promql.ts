@@ -103,12 +103,22 @@ export class Questions {
     return `clamp_max(${this.of('avg', `${nodes}\nunless ${this.series('up')} == 0`)}, ${Verdict.InDoubt})`;
   }
 
-  // Clusters with several rings that have quorum and miss a node. As in the alert CorosyncSplitBrain, the node must be
-  // missing for 15 s, and two scrapes must show the ring, because the samples of the other nodes may be older.
+  // As in the alert CorosyncSplitBrain: two nodes that miss others had quorum for 15 s after they were missed
+  // themselves. One of them must be certain: a twin without quorum, in a cluster of the same name, may be the missing one.
   split(): string {
-    const leader = this.series('corosync_ring_leader_node_id');
-    const missing = `min without (${NODE.join(', ')}) (${this.series('corosync_node_missing_seconds')}) > 15`;
-    return `${this.rings(this.newest(`${leader} and idelta(${leader}[3m]) == 0 and ${missing}`))} > 1`;
+    const node = `job, cluster, cluster_name, ${NODE.join(', ')}`;
+    const own = this.series('corosync_local_node_info');
+    const missing = this.series('corosync_node_missing_seconds');
+    const withOwn = (info: string, values: string): string =>
+      `${info} * on (job, instance) group_left max by (job, instance) (${values})`;
+    const quorateUntil = withOwn(own, `timestamp(${missing}) and ${missing} > 15`);
+    const missedSince = `min by (${node}) ((timestamp(${missing}) - (${missing} > 15))\n` +
+      `* on (job, instance) group_left (cluster_name) topk by (job, instance) (1, ${own}))`;
+    const isCertain = `min by (${node}) (` +
+      `${withOwn(`last_over_time(${own}[${REMEMBERED}])`, `${this.series('corosync_quorate')} or 0 * ${this.series('up')}`)})`;
+    const apart = `${quorateUntil}\n- on (${node}) group_left ${missedSince} > 15`;
+    // Each such node counts 1, and 100 more if it is certain.
+    return `${this.of('sum', `sgn(${apart})\n+ on (${node}) group_left 100 * ${isCertain}`)} > 101`;
   }
 
   rings(leaders: string): string {

@@ -49,18 +49,13 @@ receivers:
 # If a label in `equal` is missing on both sides, it counts as equal. So each source requires the
 # labels that select its targets; otherwise clusters without a name would silence each other.
 inhibit_rules:
-  # If the whole cluster has no quorum, the same alert for a single node adds nothing. Possible
-  # causes are not silenced: corosync down or hung, a broken network, a quorum device that does not
-  # vote.
+  # If the whole cluster has no quorum, the same alert for a single node adds nothing. Its nodes may fence
+  # themselves, and their exporters with them. Possible causes are not silenced: corosync down or hung, a broken
+  # network, a quorum device that does not vote. `checksum` tells apart clusters that share a name.
   - source_matchers: ['alertname="CorosyncClusterQuorumLost"', 'cluster!=""']
     target_matchers:
-      - alertname=~"CorosyncQuorumLost|CorosyncQuorumLostBriefly|CorosyncQuorumAtRisk|CorosyncMemberMissing|CorosyncMembershipFlapping|CorosyncLinkDown|CorosyncLastLink|CorosyncLinkFlapping|CorosyncTokenLosses"
-    equal: [job, cluster]
-
-  # Nodes without quorum may fence themselves, and their exporters with them.
-  - source_matchers: ['alertname="CorosyncClusterQuorumLost"', 'cluster!=""']
-    target_matchers: ['alertname="CorosyncExporterDown"', 'severity="critical"']
-    equal: [job, cluster]
+      - alertname=~"CorosyncQuorumLost|CorosyncQuorumLostBriefly|CorosyncQuorumAtRisk|CorosyncExporterDown|CorosyncMemberMissing|CorosyncMembershipFlapping|CorosyncLinkDown|CorosyncLastLink|CorosyncLinkFlapping|CorosyncTokenLosses"
+    equal: [job, cluster, checksum]
 
   # Each part of a split cluster reports the nodes of the other part as missing.
   - source_matchers: ['alertname="CorosyncSplitBrain"', 'cluster!=""']
@@ -68,10 +63,10 @@ inhibit_rules:
       - alertname=~"CorosyncQuorumAtRisk|CorosyncMemberMissing|CorosyncLinkDown|CorosyncLastLink|CorosyncExpectedVotesDiffer|CorosyncConfigVersionsDiffer|CorosyncConfigsDiffer"
     equal: [job, cluster]
 
-  # A further reset of a machine has the label `resets`, and is notified.
+  # A reset that the alert of the cluster has not told has the label `resets`, and is notified.
   - source_matchers: ['alertname="CorosyncClusterReset"', 'cluster!=""']
     target_matchers: ['alertname="CorosyncHostReset"', 'resets=""']
-    equal: [job, cluster]
+    equal: [job, cluster, checksum]
 
   # During a sync, the exporters leave corosync alone, so their readings get old.
   - source_matchers: ['alertname="CorosyncSyncStuck"', 'cluster!=""']
@@ -93,7 +88,7 @@ inhibit_rules:
   # If the critical alert of a whole cluster fires, the alert for each one adds nothing.
   - source_matchers: ['alertname="CorosyncExporterDown"', 'severity="critical"', 'cluster!=""']
     target_matchers: ['alertname="CorosyncExporterDown"', 'severity="warning"']
-    equal: [job, cluster]
+    equal: [job, cluster, checksum]
 
   # Two clusters need not have the same configuration.
   - source_matchers: ['alertname="CorosyncClusterNameShared"', 'cluster!=""']

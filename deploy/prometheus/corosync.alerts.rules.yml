@@ -5,37 +5,132 @@
 # severity warning:  redundancy is lost, or something is about to fail: look at it today
 # severity info:     for the record
 #
-# The exporter measures how long a fault has lasted, so most critical alerts need no `for`. The joins with
-# instance:corosync_…:info only add the names of the cluster and the node. `topk by (job, instance)` and
-# `max by (job, instance)` keep a rule working while Prometheus still has a target's series with its old labels.
+# The exporter measures how long a fault has lasted, so most alerts about it need no `for`. What recurs:
 #
-# An alert links to the runbook on its exporter only if that machine should stay up. `configure --runbook-url`
-# links all of them to a published runbook.
+# - A join with instance:corosync_…:info only adds the names of the cluster and the node.
+# - `job, cluster, checksum` is one cluster. It has a `checksum` only if another cluster shares its name.
+# - No series has the label `kept_labels`. It marks where `configure --keep-label` adds labels of the targets.
+# - After a restart, Prometheus shows series that have ended for five more minutes. `topk by (job, instance)`,
+#   `max by (job, instance)` and the times of the samples keep a rule right then.
+# - A series `…:open` remembers a fault through its own last value, also across a restart. It ends with one 0.
 groups:
   - name: corosync-quorum
     rules:
-      # How long no node has had quorum; 0 while any has it. The second metric speaks for an older exporter.
-      - record: cluster:corosync_outage:seconds
+      # When the newest scrapes saw a node with quorum, or one that needs none; 0 if they saw no such node.
+      - record: job_cluster:corosync_quorum_seen:timestamp_seconds
         expr: |
-          min by (job, cluster) (
-            instance:corosync_node:info * on (job, instance) group_left
-            max by (job, instance) (corosync_quorum_overdue_seconds or corosync_quorum_loss_seconds == 0)
+          max by (job, cluster, checksum) (
+            instance:corosync_target:info * on (job, instance) group_left () (
+              max by (job, instance) (timestamp(corosync_up) * corosync_up unless corosync_quorate == 0)
+              >= max by (job, instance) (timestamp(up) or timestamp(corosync_up))
+            )
+            or instance:corosync_target:info * 0
           )
 
-      # No node has quorum (last_over_time, because they may fence themselves), or corosync is down on more than
-      # half of them. Only a fresh loss fires at once: otherwise one scrape of a node with quorum may have failed.
-      # A new Prometheus needs a minute to see all nodes.
+      # When corosync ended on a node, if that was more than 15 s ago.
+      - record: instance:corosync_down:timestamp_seconds
+        expr: |
+          instance:corosync_target:info * on (job, instance) group_left
+          max by (job, instance) (timestamp(corosync_down_seconds) - (corosync_down_seconds > 15))
+
+      # Since when it has been down on more than half of the nodes, if each was scraped since.
+      - record: job_cluster:corosync_majority_down:timestamp_seconds
+        expr: |
+          max by (job, cluster, checksum) (instance:corosync_down:timestamp_seconds)
+          <= min by (job, cluster, checksum) (
+            instance:corosync_down:timestamp_seconds + on (job, instance) group_left max by (job, instance) (corosync_down_seconds > 15)
+          )
+          and sum by (job, cluster, checksum) (max by (job, cluster, checksum, node_id) (
+            instance:corosync_down:timestamp_seconds ^ 0 / on (job, instance) group_left
+            max by (job, instance) (corosync_nodes and corosync_down_seconds > 15)
+          )) > 0.501
+
+      # When the newest loss of quorum began. A node that has just come into sight waits a scrape for the others.
+      - record: job_cluster:corosync_newest_loss:timestamp_seconds
+        expr: |
+          max by (job, cluster, checksum) (
+            instance:corosync_target:info * on (job, instance) group_left
+            max by (job, instance) (timestamp(corosync_quorum_overdue_seconds) - (corosync_quorum_overdue_seconds > 5))
+            unless on (job, instance) idelta(up[3m]) > 0
+            or job_cluster:corosync_majority_down:timestamp_seconds
+          )
+
+      # 1 if no node shows quorum, and a failed scrape does not explain that; otherwise 0.
+      - record: job_cluster:corosync_outage:proven
+        expr: |
+          (job_cluster:corosync_quorum_seen:timestamp_seconds == bool 0) and (
+            # Quorum was last seen just before the loss,
+            job_cluster:corosync_newest_loss:timestamp_seconds > (max_over_time(job_cluster:corosync_quorum_seen:timestamp_seconds[150s]) > 0)
+            # or not at two evaluations soon after it,
+            or job_cluster:corosync_newest_loss:timestamp_seconds > time() - 105
+            and idelta(job_cluster:corosync_quorum_seen:timestamp_seconds[1m]) == 0 and job_cluster:corosync_quorum_seen:timestamp_seconds offset 1m
+            # or not for a whole minute.
+            or job_cluster:corosync_newest_loss:timestamp_seconds
+            and max_over_time(job_cluster:corosync_quorum_seen:timestamp_seconds[1m]) == 0 and job_cluster:corosync_quorum_seen:timestamp_seconds offset 1m == 0
+          )
+          or job_cluster:corosync_quorum_seen:timestamp_seconds * 0
+
+      # 1 from that proof until a node has quorum, or the cluster has no targets.
+      - record: job_cluster:corosync_outage:open
+        expr: |
+          job_cluster:corosync_outage:proven == 1
+          or (last_over_time(job_cluster:corosync_outage:open[1h]) == 1) * (job_cluster:corosync_quorum_seen:timestamp_seconds == bool 0)
+
+      # Since when Prometheus has not been able to tell whether the cluster has quorum; otherwise 0.
+      - record: job_cluster:corosync_sight_lost:timestamp_seconds
+        expr: |
+          (job_cluster:corosync_sight_lost:timestamp_seconds > 0 or time() + (job_cluster:corosync_quorum_seen:timestamp_seconds == 0))
+          # One of several exporters does not answer,
+          and count by (job, cluster, checksum) (group by (job, cluster, checksum, instance) (instance:corosync_target:info{cluster!=""})) > 1
+          and on (job, cluster, checksum) (instance:corosync_target:info and on (job, instance) up == 0)
+          # no other one sees corosync run, or has just watched it stop,
+          unless on (job, cluster, checksum) (
+            instance:corosync_target:info and on (job, instance)
+            (corosync_up == 1 and up == 1 or max_over_time(corosync_up[225s]) == 1 and min_over_time(up[225s]) == 1)
+          )
+          # and the cluster is not a new one, whose corosync has never started.
+          unless on (job, cluster) (instance:corosync_cluster:info unless on (job, cluster) instance:corosync_node:info{node_id!=""})
+          or job_cluster:corosync_quorum_seen:timestamp_seconds * 0
+
+      # 1 after 75 s of that, unless the outage is known, until a node has quorum or the cluster has no targets.
+      - record: job_cluster:corosync_sight_lost:open
+        expr: |
+          sgn(time() - (job_cluster:corosync_sight_lost:timestamp_seconds > 0) > 74) unless job_cluster:corosync_outage:open == 1
+          or (last_over_time(job_cluster:corosync_sight_lost:open[1h]) == 1) * (job_cluster:corosync_quorum_seen:timestamp_seconds == bool 0)
+
+      # It starts again after the two alerts below, because they inhibit it, and Prometheus finds the nodes one by one.
+      - alert: CorosyncExporterDown
+        expr: |
+          (instance:corosync_exporter:up == 0) * on (job, instance) group_left (checksum) topk by (job, instance) (1, instance:corosync_target:info)
+          unless on (job, cluster, checksum) (job_cluster:corosync_outage:open == 0 or job_cluster:corosync_sight_lost:open == 0)
+        # A reboot should take less than five minutes.
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: An exporter does not answer, so corosync on its node is not monitored.
+          description: >-
+            {{ $labels.instance }} of cluster {{ $labels.cluster }} has not answered Prometheus for five minutes.
+            Check that the host is up, then the service prometheus-corosync-exporter.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncexporterdown"
+
+      - alert: CorosyncExporterDown
+        expr: |
+          group by (job, cluster, checksum, kept_labels) (instance:corosync_target:info)
+          and on (job, cluster, checksum) job_cluster:corosync_sight_lost:open == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: Prometheus has lost sight of the cluster, and has seen no node with quorum since.
+          description: >-
+            Some or all exporters of cluster {{ $labels.cluster }} stopped answering, and none reports quorum.
+            Run corosync-quorumtool -s on a node: the network may have failed for corosync, too.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncexporterdown"
+
       - alert: CorosyncClusterQuorumLost
         expr: |
-          (
-            last_over_time(cluster:corosync_outage:seconds[15m]) > 5
-            or sum by (job, cluster) (max by (job, cluster, node_id) (
-              instance:corosync_node:info / on (job, instance) group_left
-              max by (job, instance) (corosync_nodes and corosync_down_seconds > 90)
-            )) > 0.501
-          )
-          unless (min_over_time(cluster:corosync_outage:seconds[1m]) == 0 unless last_over_time(cluster:corosync_outage:seconds[15m]) > 5 < 75)
-          and on (job) up offset 1m
+          group by (job, cluster, checksum, kept_labels) (instance:corosync_target:info)
+          and on (job, cluster, checksum) job_cluster:corosync_outage:open == 1
         labels:
           severity: critical
         annotations:
@@ -43,25 +138,46 @@ groups:
           description: >-
             No node of cluster {{ $labels.cluster }} that Prometheus sees has quorum.
             Find the missing nodes with corosync-quorumtool -s, and start them or repair their network.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncclusterquorumlost"
 
-      # The second metric speaks for an older exporter. If the whole cluster is affected, the alert above is enough.
-      - alert: CorosyncQuorumLost
+      # Since when a node has lacked quorum, if for more than 30 s. The second line speaks for an older exporter.
+      - record: instance:corosync_long_loss:timestamp_seconds
         expr: |
           (
-            (corosync_quorum_overdue_seconds > 30 or corosync_quorum_loss_seconds offset 1m > 60)
-            and corosync_quorate == 0
+            (
+              timestamp(corosync_quorum_overdue_seconds) - (corosync_quorum_overdue_seconds > 30)
+              or time() - 60 - (corosync_quorum_loss_seconds offset 1m > 60)
+            )
+            and corosync_quorate == 0 and topk by (job, instance) (1, timestamp(corosync_quorate))
             unless corosync_votequorum_waiting_for_all == 1
           )
-          * on (job, instance) group_left (cluster, node_id, node) topk by (job, instance) (1, instance:corosync_node:info)
-          unless on (job, cluster) max_over_time(cluster:corosync_outage:seconds[90s]) > 5
-        keep_firing_for: 2m
+          * on (job, instance) group_left (cluster, checksum, node_id, node) topk by (job, instance) (1, instance:corosync_target:info)
+          unless on (job, cluster, checksum) max_over_time(job_cluster:corosync_outage:open[90s]) == 1
+
+      # The same time, from the page for that node until it has quorum.
+      - record: instance:corosync_long_loss:open
+        expr: |
+          # Another node has had quorum since, or the alert of the cluster has had time to fire, and has not.
+          last_over_time(instance:corosync_long_loss:timestamp_seconds[90s])
+          < on (job, cluster, checksum) group_left () (
+            max_over_time(job_cluster:corosync_quorum_seen:timestamp_seconds[90s]) - 10 > 0
+            or time() + (job_cluster:corosync_quorum_seen:timestamp_seconds offset 90s == 0)
+          )
+          unless on (job, cluster, checksum) max_over_time(job_cluster:corosync_outage:open[90s]) == 1
+          # Otherwise the last value, or 0 with quorum.
+          or (last_over_time(instance:corosync_long_loss:open[1h]) != 0) * on (job, instance) group_left ()
+          (0 * group by (job, instance) (corosync_up == 1 unless corosync_quorate == 0) or group by (job, instance) (instance:corosync_target:info))
+
+      - alert: CorosyncQuorumLost
+        expr: floor(instance:corosync_long_loss:open != 0)
         labels:
           severity: critical
         annotations:
           summary: A node has no quorum. Its HA services stop, or it is fenced.
           description: >-
-            {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) has had no quorum for at least {{ $value | humanizeDuration }}.
+            {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) has had no quorum since {{ $value | humanizeTimestamp }} or earlier.
             Check its links with corosync-cfgtool -s. Do not lower its expected votes.
+          runbook_url: http://{{ $labels.instance }}/runbook#corosyncquorumlost
 
       # Quorum came back within the last ten minutes, and neither alert above has reported its loss.
       - alert: CorosyncQuorumLostBriefly
@@ -70,16 +186,17 @@ groups:
             corosync_exporter_time_seconds - corosync_quorum_last_change_timestamp_seconds < 10 * 60
             and corosync_quorate == 1
             unless corosync_quorum_lost_since_start == 0
-            unless max_over_time(corosync_quorum_overdue_seconds[15m]) > 90
+            unless on (job, instance) max_over_time(instance:corosync_long_loss:open[15m]) > 0
           )
-          * on (job, instance) group_left (cluster, node_id, node) instance:corosync_node:info
-          unless on (job, cluster) max_over_time(cluster:corosync_outage:seconds[15m]) > 5
+          * on (job, instance) group_left (cluster, checksum, node_id, node) instance:corosync_target:info
+          unless on (job, cluster, checksum) max_over_time(job_cluster:corosync_outage:open[15m]) == 1
+        keep_firing_for: 90s
         labels:
           severity: warning
         annotations:
           summary: A node lost quorum and has it again.
           description: >-
-            {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) lost quorum within the last ten minutes and has it again.
+            {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) lost quorum within the last minutes and has it again.
             Its status page shows which nodes left, and when.
           runbook_url: http://{{ $labels.instance }}/runbook#corosyncquorumlostbriefly
 
@@ -102,7 +219,7 @@ groups:
           runbook_url: http://{{ $labels.instance }}/runbook#corosyncquorumlostbriefly
 
       - alert: CorosyncQuorumAtRisk
-        expr: group by (job, cluster) (instance:corosync_cluster:info and on (job, instance) corosync_quorum_at_risk == 1)
+        expr: group by (job, cluster, kept_labels) (instance:corosync_target:info and on (job, instance) corosync_quorum_at_risk == 1)
         # Long enough for a restart of corosync or of a small host.
         for: 2m
         labels:
@@ -112,6 +229,7 @@ groups:
           description: >-
             Cluster {{ $labels.cluster }} is quorate, but the next failure may cost it its quorum.
             Postpone reboots, and bring back the votes that corosync-quorumtool -s lacks.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncquorumatrisk"
 
       - alert: CorosyncWaitingForAll
         expr: |
@@ -127,19 +245,62 @@ groups:
             Start the nodes that corosync-quorumtool -s does not list.
           runbook_url: http://{{ $labels.instance }}/runbook#corosyncwaitingforall
 
-      # Two nodes with quorum miss others, and are missed themselves. Two scrapes must show it (idelta), because
-      # one may be the last of a host that died. If a node id has quorum twice, two clusters share a name.
+      # Since when node `from` has had quorum without node `node_id`, if for more than 15 s.
+      - record: link:corosync_missing_since:timestamp_seconds
+        expr: |
+          max by (job, instance, node_id, node) (timestamp(corosync_node_missing_seconds) - (corosync_node_missing_seconds > 15))
+          * on (job, instance) group_left (cluster, checksum, from)
+          label_join(topk by (job, instance) (1, instance:corosync_target:info), "from", "/", "node_id", "node")
+
+      # When a scrape last showed that.
+      - record: link:corosync_missing_until:timestamp_seconds
+        expr: |
+          link:corosync_missing_since:timestamp_seconds ^ 0 * on (job, instance, node_id, node) group_left
+          max by (job, instance, node_id, node) (timestamp(corosync_node_missing_seconds) and corosync_node_missing_seconds > 15)
+
+      # How long `from` still had quorum without `node_id` after that node had got quorum without `from`.
+      - record: link:corosync_split:seconds
+        expr: |
+          label_join(last_over_time(link:corosync_missing_until:timestamp_seconds[75s]), "pair", "/", "from", "node_id", "node")
+          - on (job, cluster, pair) group_left min by (job, cluster, pair) (
+            label_join(last_over_time(link:corosync_missing_since:timestamp_seconds[75s]), "pair", "/", "node_id", "node", "from")
+          )
+
+      # Targets with the id and name of another one's node.
+      - record: instance:corosync_twin:info
+        expr: |
+          instance:corosync_target:info
+          and on (job, cluster, node_id, node) count by (job, cluster, node_id, node) (instance:corosync_target:info{node_id!=""}) > 1
+
+      # Until when all of these twins had quorum; 0 if one has none.
+      - record: node:corosync_twins_quorate:timestamp_seconds
+        expr: |
+          min by (job, cluster, checksum, node_id, node) (
+            instance:corosync_twin:info * on (job, instance) group_left max by (job, instance) (timestamp(corosync_quorate) * corosync_quorate)
+            or instance:corosync_twin:info * 0
+          )
+
+      # A missing node that may be a twin in another cluster: a twin lacked quorum, or was not scraped since. Or
+      # the name is shared and `from` is in a majority, which only one part of a split cluster can be.
+      - record: link:corosync_missing:ambiguous
+        expr: |
+          group by (job, instance, node_id) (
+            last_over_time(link:corosync_missing_since:timestamp_seconds[75s])
+            > on (job, cluster, checksum, node_id, node) group_left ()
+            (min_over_time(node:corosync_twins_quorate:timestamp_seconds[2m]) == 0 or node:corosync_twins_quorate:timestamp_seconds)
+            or link:corosync_split:seconds and on (job, cluster) last_over_time(job_cluster:corosync_name:shared[150s])
+            and on (job, instance) 2 * corosync_members > corosync_nodes
+          )
+
+      # Two nodes had quorum without each other for 15 s.
       - alert: CorosyncSplitBrain
         expr: |
-          count by (job, cluster) (
-            instance:corosync_node:info
-            and on (job, instance) (corosync_node_missing_seconds > 15 and idelta(corosync_node_missing_seconds[3m]) > 0)
-            and on (job, cluster, node_id, node)
-            (corosync_node_missing_seconds > 15 and idelta(corosync_node_missing_seconds[3m]) > 0)
-            * on (job, instance) group_left (cluster) topk by (job, instance) (1, instance:corosync_cluster:info)
-          ) > 1
-          unless on (job, cluster)
-          count by (job, cluster, node_id) (instance:corosync_node:info and on (job, instance) corosync_quorate == 1) > 1
+          count by (job, cluster) (group by (job, cluster, node_id, node) (
+            link:corosync_split:seconds > 15
+            and on (job, cluster, pair) label_join(link:corosync_split:seconds > 15, "pair", "/", "node_id", "node", "from")
+            unless on (job, instance, node_id) link:corosync_missing:ambiguous
+          ))
+          * on (job, cluster) group_right group by (job, cluster, kept_labels) (instance:corosync_target:info)
         keep_firing_for: 2m
         labels:
           severity: critical
@@ -148,57 +309,10 @@ groups:
           description: >-
             {{ $value }} nodes of cluster {{ $labels.cluster }} have quorum, but other nodes with quorum count them as missing.
             Unless fencing is under way, switch one part off before you repair the network.
-
-      - alert: CorosyncQdeviceNotVoting
-        expr: |
-          min by (job, cluster, node_id, node) (
-            (corosync_qdevice_casting_vote == 0 and on (job, instance) corosync_qdevice_info)
-            * on (job, instance) group_left (cluster) instance:corosync_cluster:info
-          )
-        for: 5m
-        labels:
-          severity: warning
-        annotations:
-          summary: The quorum device's vote is missing on a node.
-          description: >-
-            {{ $labels.node }} of cluster {{ $labels.cluster }} does not cast the quorum device's vote.
-            Run corosync-qdevice-tool -sv there.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncsplitbrain"
 
   - name: corosync-exporter
     rules:
-      - alert: CorosyncExporterDown
-        expr: instance:corosync_exporter:up == 0
-        # A reboot should take less than five minutes.
-        for: 5m
-        labels:
-          severity: warning
-        annotations:
-          summary: An exporter does not answer, so corosync on its node is not monitored.
-          description: >-
-            {{ $labels.instance }} of cluster {{ $labels.cluster }} has not answered Prometheus for five minutes.
-            Check that the host is up, then the service prometheus-corosync-exporter.
-
-      # One of several exporters does not answer, and no other one has a running corosync, or has watched it stop
-      # within the last minutes. The rule reads `up` itself, because a watchdog resets the nodes after a minute.
-      - alert: CorosyncExporterDown
-        expr: |
-          count by (job, cluster) (group by (job, cluster, instance) (instance:corosync_exporter:up{cluster!=""})) > 1
-          and on (job, cluster) (instance:corosync_exporter:up and on (job, instance) up == 0)
-          unless on (job, cluster) (
-            instance:corosync_exporter:up and on (job, instance)
-            (corosync_up == 1 or max_over_time(corosync_up[225s]) == 1 and min_over_time(up[225s]) == 1)
-          )
-          unless on (job, cluster)
-          (instance:corosync_cluster:info unless on (job, cluster) instance:corosync_node:info{node_id!=""})
-        for: 75s
-        labels:
-          severity: critical
-        annotations:
-          summary: No exporter of the cluster reports a running corosync, and not all answer.
-          description: >-
-            No exporter of cluster {{ $labels.cluster }} reports a running corosync, and some or all do not answer.
-            Run corosync-quorumtool -s on a node: the network may have failed for corosync, too.
-
       # A node that was stopped on purpose looks the same, so this is only a warning. The second part speaks for
       # an exporter that is older, or has restarted.
       - alert: CorosyncDown
@@ -217,6 +331,7 @@ groups:
           description: >-
             Corosync on {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) is stopped or has crashed.
             See systemctl status corosync.
+          runbook_url: http://{{ $labels.instance }}/runbook#corosyncdown
 
       # A sync with a quorum device may take 30 s.
       - alert: CorosyncHung
@@ -231,36 +346,7 @@ groups:
           description: >-
             Corosync on {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) hangs. Its services may still run while other nodes start them, too.
             Check on another node whether it was fenced.
-
-      # Exporters that cannot connect, although corosync may be running.
-      - record: instance:corosync_access:refused
-        expr: |
-          group by (job, instance, reason) (corosync_exporter_connect_blocked == 1)
-          * on (job, instance) group_left (cluster) instance:corosync_node:info
-
-      # If corosync is too busy, readings do not fail, but get old.
-      - alert: CorosyncReadingFails
-        expr: |
-          (
-            (corosync_exporter_source_up == 0 or corosync_exporter_source_age_seconds > 300)
-            and on (job, instance) corosync_up == 1
-          )
-          * on (job, instance) group_left (cluster) instance:corosync_cluster:info
-          or instance:corosync_access:refused
-        for: 5m
-        labels:
-          severity: warning
-        annotations:
-          summary: The exporter cannot read some values from corosync, so alerts on them cannot fire.
-          description: >-
-            {{ if $labels.source }}The exporter on {{ $labels.instance }} cannot read from {{ $labels.source }}.
-            {{- else if eq $labels.reason "shm_full" }}/dev/shm is full on {{ $labels.instance }}, so the exporter cannot connect to corosync.
-            {{- else if eq $labels.reason "shm_not_shared" }}The exporter on {{ $labels.instance }} has another /dev/shm than corosync.
-            {{- else if eq $labels.reason "memory" }}The exporter on {{ $labels.instance }} lacks the memory to connect to corosync.
-            {{- else if eq $labels.reason "descriptors" }}The exporter on {{ $labels.instance }} or its corosync has no file descriptors left.
-            {{- else if eq $labels.reason "version" }}Corosync on {{ $labels.instance }} is too old for the exporter.
-            {{- else }}Corosync refuses the exporter on {{ $labels.instance }}.{{ end }} Its log says what to do.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncreadingfails
+          runbook_url: http://{{ $labels.instance }}/runbook#corosynchung
 
       - alert: CorosyncWebConfigRejected
         expr: corosync_exporter_web_config_last_reload_successful{job!=""} == 0
@@ -274,18 +360,12 @@ groups:
             Correct the file that its log names.
           runbook_url: http://{{ $labels.instance }}/runbook#corosyncwebconfigrejected
 
-      - alert: CorosyncTargetListedTwice
-        expr: count by (job, instance) (up{job=~".*corosync.*"} or up and on (job, instance) corosync_up{job!=""}) > 1
-        for: 10m
-        labels:
-          severity: warning
-        annotations:
-          summary: Prometheus has an exporter twice, with different labels, so most alerts ignore it.
-          description: "{{ $labels.instance }} occurs {{ $value }} times in the targets of job {{ $labels.job }}. Remove the wrong entry."
-          runbook_url: http://{{ $labels.instance }}/runbook#corosynctargetlistedtwice
-
       - alert: CorosyncClusterNameShared
-        expr: count by (job, cluster, node_id) (instance:corosync_node:info{node_id!=""} and on (job, instance) corosync_up == 1) > 1
+        expr: |
+          last_over_time(job_cluster:corosync_name:shared[150s]) * on (job, cluster, node_id) group_right () (
+            group by (job, cluster, node_id, kept_labels) (instance:corosync_target:info)
+            or group by (job, cluster, kept_labels) (instance:corosync_target:info)
+          )
         # Before the alerts that compare the nodes of a cluster, because it inhibits them.
         for: 9m
         labels:
@@ -293,11 +373,14 @@ groups:
         annotations:
           summary: Two clusters in one job have the same name, so alerts mix them up.
           description: >-
-            {{ $value }} exporters of cluster {{ $labels.cluster }} report to be node {{ $labels.node_id }}.
+            {{ $value }} exporters of cluster {{ $labels.cluster }}
+            {{ if $labels.node_id }}report to be node {{ $labels.node_id }}{{ else }}have no node in common{{ end }}.
             Give the targets of each cluster a label named cluster.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncclusternameshared"
 
   # A new configuration reaches the nodes one after the other, so these alerts wait for minutes.
   - name: corosync-configuration
+    interval: 1m
     rules:
       - record: instance:corosync_ring_leader:node_id
         expr: |
@@ -307,15 +390,18 @@ groups:
       # Only within one ring, because a node that was cut off may expect fewer (last_man_standing).
       - alert: CorosyncExpectedVotesDiffer
         expr: |
-          max by (job, cluster) (
-            count by (job, cluster, leader) (
-              count_values by (job, cluster, leader) (
-                "votes",
-                count_values by (job, instance, cluster) ("leader", instance:corosync_ring_leader:node_id)
-                * on (job, instance) group_left max by (job, instance) (corosync_votequorum_expected_votes)
+          (
+            max by (job, cluster) (
+              count by (job, cluster, leader) (
+                count_values by (job, cluster, leader) (
+                  "votes",
+                  count_values by (job, instance, cluster) ("leader", instance:corosync_ring_leader:node_id)
+                  * on (job, instance) group_left max by (job, instance) (corosync_votequorum_expected_votes)
+                )
               )
-            )
-          ) > 1
+            ) > 1
+          )
+          * on (job, cluster) group_right group by (job, cluster, kept_labels) (instance:corosync_target:info)
         for: 10m
         labels:
           severity: warning
@@ -324,6 +410,7 @@ groups:
           description: >-
             The nodes of cluster {{ $labels.cluster }} expect {{ $value }} different numbers of votes.
             Compare corosync-quorumtool -s and corosync.conf on all nodes.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncexpectedvotesdiffer"
 
       - alert: CorosyncReloadFailed
         expr: (corosync_config_last_reload_successful == 0) * on (job, instance) group_left (cluster) instance:corosync_cluster:info
@@ -339,13 +426,16 @@ groups:
 
       - alert: CorosyncConfigVersionsDiffer
         expr: |
-          max by (job, cluster) (
-            instance:corosync_cluster:info * on (job, instance) group_left max by (job, instance) (corosync_config_version)
+          (
+            max by (job, cluster) (
+              instance:corosync_cluster:info * on (job, instance) group_left max by (job, instance) (corosync_config_version)
+            )
+            - min by (job, cluster) (
+              instance:corosync_cluster:info * on (job, instance) group_left max by (job, instance) (corosync_config_version)
+            )
+            > 0
           )
-          - min by (job, cluster) (
-            instance:corosync_cluster:info * on (job, instance) group_left max by (job, instance) (corosync_config_version)
-          )
-          > 0
+          * on (job, cluster) group_right group by (job, cluster, kept_labels) (instance:corosync_target:info)
         for: 10m
         labels:
           severity: warning
@@ -354,26 +444,30 @@ groups:
           description: >-
             config_version differs by up to {{ $value }} between the nodes of cluster {{ $labels.cluster }}.
             Give all nodes the newest corosync.conf, and reload.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncconfigversionsdiffer"
 
       # Most options of votequorum take effect only at a start, so they may differ although the checksums agree.
       - alert: CorosyncConfigsDiffer
         expr: |
-          count by (job, cluster) (
-            count_values by (job, cluster) (
-              "checksum",
-              instance:corosync_cluster:info * on (job, instance) group_left max by (job, instance) (corosync_config_checksum)
-            )
-          ) > 1
-          or
-          max by (job, cluster) (
-            count by (job, cluster, flag) (
-              count_values by (job, cluster, flag) (
-                "value",
-                max by (job, instance, flag) (corosync_votequorum_flag)
-                * on (job, instance) group_left (cluster) topk by (job, instance) (1, instance:corosync_cluster:info)
+          (
+            count by (job, cluster) (
+              count_values by (job, cluster) (
+                "checksum",
+                instance:corosync_cluster:info * on (job, instance) group_left max by (job, instance) (corosync_config_checksum)
               )
-            )
-          ) > 1
+            ) > 1
+            or
+            max by (job, cluster) (
+              count by (job, cluster, flag) (
+                count_values by (job, cluster, flag) (
+                  "value",
+                  max by (job, instance, flag) (corosync_votequorum_flag)
+                  * on (job, instance) group_left (cluster) topk by (job, instance) (1, instance:corosync_cluster:info)
+                )
+              )
+            ) > 1
+          )
+          * on (job, cluster) group_right group by (job, cluster, kept_labels) (instance:corosync_target:info)
         # After the alerts on versions and votes, because they inhibit it.
         for: 11m
         labels:
@@ -383,10 +477,11 @@ groups:
           description: >-
             The nodes of cluster {{ $labels.cluster }} run with {{ $value }} different configurations.
             Compare corosync_config_checksum and corosync_votequorum_flag to find the node that differs.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncconfigsdiffer"
 
       - alert: CorosyncConfigUnsafe
         expr: |
-          group by (job, cluster, check) (
+          group by (job, cluster, check, kept_labels) (
             corosync_config_finding{severity="warning"} * on (job, instance) group_left (cluster) instance:corosync_cluster:info
           )
         for: 10m
@@ -399,6 +494,7 @@ groups:
           description: >-
             The check {{ $labels.check }} finds a problem in cluster {{ $labels.cluster }}.
             The status page of each node says what to change.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncconfigunsafe"
 
   # The exporter finds a reset in its record after the boot, even if Prometheus saw nothing of it.
   - name: corosync-resets
@@ -406,29 +502,74 @@ groups:
       # Resets that were found within the last hour: the time of the last entry before them.
       - record: instance:corosync_host_reset:timestamp_seconds
         expr: |
-          max by (job, instance, quorum) (
+          topk by (job, instance) (1, max by (job, instance, quorum, kept_labels) (
             corosync_host_last_reset_timestamp_seconds and on (job, instance)
             abs(corosync_exporter_time_seconds - corosync_host_last_reset_detected_timestamp_seconds) < 3600
-          )
-          * on (job, instance) group_left (cluster, node_id, node) instance:corosync_node:info
+          ))
+          * on (job, instance) group_left (cluster, checksum, node_id, node) topk by (job, instance) (1, instance:corosync_target:info)
 
-      # More than half of the nodes were reset in the ten minutes up to the newest reset.
+      # When such a machine was back: by its own clock, or by Prometheus's if its own was set back.
+      - record: instance:corosync_host_return:timestamp_seconds
+        expr: |
+          group by (job, cluster, checksum, instance) (instance:corosync_host_reset:timestamp_seconds)
+          * on (job, instance) group_left max by (job, instance) (
+            corosync_host_last_reset_detected_timestamp_seconds > max without (quorum) (corosync_host_last_reset_timestamp_seconds)
+            or corosync_host_last_reset_detected_timestamp_seconds - corosync_exporter_time_seconds + time()
+          )
+
+      # Half of the nodes of a cluster with a reset.
+      - record: job_cluster:corosync_reset_half:nodes
+        expr: |
+          max by (job, cluster, checksum) (instance:corosync_target:info * on (job, instance) group_left max by (job, instance) (corosync_nodes)) / 2
+          and on (job, cluster, checksum) instance:corosync_host_reset:timestamp_seconds
+
+      # A time at which more were down: when the last of these machines stopped, or before the first one was back.
+      - record: job_cluster:corosync_majority_reset:timestamp_seconds
+        expr: |
+          max by (job, cluster, checksum) (instance:corosync_host_reset:timestamp_seconds)
+          and count by (job, cluster, checksum) (
+            instance:corosync_host_return:timestamp_seconds
+            > on (job, cluster, checksum) group_left max by (job, cluster, checksum) (instance:corosync_host_reset:timestamp_seconds)
+          ) > job_cluster:corosync_reset_half:nodes
+          or min by (job, cluster, checksum) (instance:corosync_host_return:timestamp_seconds)
+          and count by (job, cluster, checksum) (
+            max by (job, cluster, checksum, instance) (instance:corosync_host_reset:timestamp_seconds)
+            < on (job, cluster, checksum) group_left min by (job, cluster, checksum) (instance:corosync_host_return:timestamp_seconds)
+          ) > job_cluster:corosync_reset_half:nodes
+
+      # One sample for each reset of a majority: when that majority was back.
+      - record: job_cluster:corosync_majority_return:timestamp_seconds
+        expr: |
+          max by (job, cluster, checksum) (instance:corosync_host_return:timestamp_seconds)
+          and job_cluster:corosync_majority_reset:timestamp_seconds
+          unless job_cluster:corosync_majority_reset:timestamp_seconds <= last_over_time(job_cluster:corosync_majority_return:timestamp_seconds[2h])
+
+      # It outlasts the alerts of the machines, because it inhibits them. The label `booted` makes each one a new alert.
       - alert: CorosyncClusterReset
         expr: |
-          count by (job, cluster) (
-            instance:corosync_host_reset:timestamp_seconds
-            >= on (job, cluster) group_left max by (job, cluster) (instance:corosync_host_reset:timestamp_seconds) - 10 * 60
-          )
-          > max by (job, cluster) (instance:corosync_node:info * on (job, instance) group_left max by (job, instance) (corosync_nodes)) / 2
-        # It inhibits the alerts of these nodes, so it must outlast them.
-        keep_firing_for: 15m
+          floor(last_over_time(job_cluster:corosync_majority_return:timestamp_seconds[75m]))
+          * on (job, cluster, checksum) group_right group by (job, cluster, checksum, kept_labels) (instance:corosync_target:info)
         labels:
           severity: critical
+          booted: "{{ $value | humanizeTimestamp }}"
         annotations:
           summary: Most nodes of a cluster stopped without a shutdown, so its services were interrupted.
           description: >-
-            Within ten minutes, {{ $value }} of the nodes of cluster {{ $labels.cluster }} stopped without a shutdown. They have booted again.
+            More than half of the nodes of cluster {{ $labels.cluster }} stopped without a shutdown, and were down at the same time. They have booted again.
             Check that all services run, then read /api/v1/report on each exporter.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncclusterreset"
+
+      # Resets that this alert has not told, but would inhibit: they came later, or ended ten minutes later.
+      - record: instance:corosync_host_reset:untold
+        expr: |
+          group by (job, instance) (
+            instance:corosync_host_return:timestamp_seconds
+            - on (job, cluster, checksum) group_left last_over_time(job_cluster:corosync_majority_return:timestamp_seconds[3h]) < 80 * 60 > 10 * 60
+            or instance:corosync_host_reset:timestamp_seconds
+            - on (job, cluster, checksum) group_left last_over_time(job_cluster:corosync_majority_return:timestamp_seconds[3h]) < 80 * 60 > 0
+          )
+        labels:
+          resets: "1"
 
       - alert: CorosyncHostReset
         expr: |
@@ -437,6 +578,8 @@ groups:
             and on (job, instance) corosync_host_last_reset_by_watchdog
             or on (job, instance) instance:corosync_host_reset:timestamp_seconds
           )
+          * on (job, instance) group_left (resets)
+          (instance:corosync_host_reset:untold or on (job, instance) group by (job, instance) (instance:corosync_host_reset:timestamp_seconds))
           unless on (job, instance) corosync_host_resets_in_a_row > 1
         # Nodes that were reset together return at different times, and CorosyncClusterReset should come first.
         for: 1m
@@ -452,6 +595,7 @@ groups:
             {{- else if eq $labels.quorum "held" }}It had quorum at its last entry.
             {{- else }}It is unknown whether it had quorum.{{ end }}
             Read what it saw in /api/v1/report on its exporter.
+          runbook_url: http://{{ $labels.instance }}/runbook#corosynchostreset
 
       # Each further reset is a new alert, because the label `resets` counts them. The machine may not stay up for long.
       - alert: CorosyncHostReset
@@ -472,10 +616,11 @@ groups:
             {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) has stopped without a shutdown {{ $value }} times in a row.
             {{ if $labels.by }}The last time, its watchdog reset it. {{ end -}}
             Keep it out of the cluster, and read /api/v1/report on its exporter.
+          runbook_url: http://{{ $labels.instance }}/runbook#corosynchostreset
 
       - alert: CorosyncStorageFails
         expr: |
-          instance:corosync_cluster:info
+          group by (job, instance, cluster, kept_labels) (instance:corosync_target:info)
           and on (job, instance) (corosync_exporter_storage_up == 0 or corosync_exporter_storage_unsynced_seconds > 60)
         for: 5m
         labels:
@@ -492,8 +637,8 @@ groups:
       # Four times the default sync_timeout of a quorum device.
       - alert: CorosyncSyncStuck
         expr: |
-          count by (job, cluster) (
-            instance:corosync_cluster:info and on (job, instance) corosync_membership_unsettled_seconds > 120
+          count by (job, cluster, kept_labels) (
+            instance:corosync_target:info and on (job, instance) corosync_membership_unsettled_seconds > 120
           )
         keep_firing_for: 1m
         labels:
@@ -503,11 +648,12 @@ groups:
           description: >-
             Cluster {{ $labels.cluster }} has been changing its membership for two minutes. Nodes that wait: {{ $value }}.
             Look for lost packets or a hanging quorum device in journalctl -u corosync.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncsyncstuck"
 
       # A node without quorum misses all others, so it does not count.
       - alert: CorosyncMemberMissing
         expr: |
-          min by (job, cluster, node_id, node) (
+          min by (job, cluster, node_id, node, kept_labels) (
             (corosync_node_member == 0 unless on (job, instance) corosync_quorate == 0)
             * on (job, instance) group_left (cluster) instance:corosync_cluster:info
           )
@@ -520,12 +666,13 @@ groups:
           description: >-
             {{ $labels.node }} (id {{ $labels.node_id }}) is not a member of cluster {{ $labels.cluster }}.
             Check that it is on, and that corosync runs there.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncmembermissing"
 
       # More than three times. The threshold is 3.5, here and below, because increase() extrapolates.
       - alert: CorosyncMembershipFlapping
         expr: |
-          max by (job, cluster) (
-            instance:corosync_cluster:info * on (job, instance) group_left
+          max by (job, cluster, kept_labels) (
+            instance:corosync_target:info * on (job, instance) group_left
             max by (job, instance) (increase(corosync_node_leaves_total[30m]) > 3.5)
           )
         labels:
@@ -535,6 +682,7 @@ groups:
           description: >-
             A node of cluster {{ $labels.cluster }} has left about {{ $value | printf "%.0f" }} times in half an hour.
             The status pages show which one. Check its load and its network.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncmembershipflapping"
 
   - name: corosync-links
     rules:
@@ -563,11 +711,21 @@ groups:
             Check its cable, interface and firewall on both ends.
           runbook_url: http://{{ $labels.instance }}/runbook#corosynclinkdown
 
+      # Nodes whose corosync has lately exited because of an older config_version. Each time, their links failed.
+      - record: node:corosync_config_outdated:recent
+        expr: |
+          group by (job, cluster, node_id) (
+            group by (job, instance, node_id) (max_over_time(corosync_node_config_outdated[35m]) == 1)
+            * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+          )
+
       # `and corosync_up`, here and below, drops the series from before a target got the label `cluster`.
       - alert: CorosyncLinkFlapping
         expr: |
           (increase(corosync_link_failures_total[30m]) > 3.5 and on (job, instance, cluster) corosync_up)
           * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+          unless on (job, cluster, node_id) node:corosync_config_outdated:recent
+          unless on (job, instance) (instance:corosync_node:info and on (job, cluster, node_id) node:corosync_config_outdated:recent)
         labels:
           severity: warning
         annotations:
@@ -576,6 +734,163 @@ groups:
             Link {{ $labels.link }} from {{ $labels.instance }} of cluster {{ $labels.cluster }} to {{ $labels.node }} went down about {{ $value | printf "%.0f" }} times in half an hour.
             Look for errors with ip -s link on both ends.
           runbook_url: http://{{ $labels.instance }}/runbook#corosynclinkflapping
+
+  - name: corosync-totem
+    rules:
+      # Corosync 2.4 has rings in place of links. All nodes mark the ring, wherever the fault is.
+      - alert: CorosyncRingFaulty
+        expr: |
+          group by (job, cluster, ring, kept_labels) (
+            (corosync_rrp_ring_faulty == 1) * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+          )
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: A redundant ring is faulty, so the cluster depends on the other one.
+          description: >-
+            Corosync has marked ring {{ $labels.ring }} of cluster {{ $labels.cluster }} as faulty.
+            Ping each node's address on that ring.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncringfaulty"
+
+      # Token losses in the other phases are part of forming a new ring.
+      - alert: CorosyncTokenLosses
+        expr: |
+          (increase(corosync_totem_token_losses_total{phase="operational"}[30m]) > 3.5 and on (job, instance, cluster) corosync_up)
+          * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+        labels:
+          severity: warning
+        annotations:
+          summary: Corosync keeps losing its token, so the nodes must form new memberships.
+          description: >-
+            Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} lost the token about {{ $value | printf "%.0f" }} times in half an hour.
+            Look on the status pages for links that flap, and for pauses.
+          runbook_url: http://{{ $labels.instance }}/runbook#corosynctokenlosses
+
+      # Corosync reports a pause from about half of the token timeout on.
+      - alert: CorosyncSchedulingPauses
+        expr: |
+          (
+            corosync_scheduling_pause_last_seconds
+            and abs(corosync_exporter_time_seconds - corosync_scheduling_pause_last_timestamp_seconds) < 15 * 60
+          )
+          * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+        labels:
+          severity: warning
+        annotations:
+          summary: Corosync got no CPU time for so long that the cluster nearly lost the node.
+          description: >-
+            Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} got no CPU time for {{ $value | humanizeDuration }} within the last 15 minutes.
+            Look for a snapshot, a migration or swapping at that time.
+          runbook_url: http://{{ $labels.instance }}/runbook#corosyncschedulingpauses
+
+      - alert: CorosyncNetworkFault
+        expr: (corosync_totem_network_fault == 1) * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: Corosync cannot form a membership and suspects a firewall or the network interface.
+          description: >-
+            Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} reports a broken network.
+            Check that its firewall passes the UDP ports 5405 and up.
+          runbook_url: http://{{ $labels.instance }}/runbook#corosyncnetworkfault
+
+      # For how long a client has read nothing, if longer than Pacemaker's daemons do while they start on a slow machine.
+      - record: instance:corosync_ipc_unread:seconds
+        expr: max by (job, instance) (corosync_ipc_unread_seconds >= 30)
+
+      - alert: CorosyncClientStuck
+        expr: |
+          (instance:corosync_ipc_unread:seconds * on (job, instance) group_right corosync_up > 0)
+          * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+        keep_firing_for: 1m
+        labels:
+          severity: warning
+          source: kernel
+        annotations:
+          summary: A client of corosync has stopped reading. A watchdog may reset the node.
+          description: >-
+            A client of corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} has read none of its messages for {{ $value | humanizeDuration }}.
+            Stop no other node, and find out why that process hangs.
+          runbook_url: http://{{ $labels.instance }}/runbook#corosyncclientstuck
+
+      # A client that reads too slowly, or one beside an older exporter.
+      - alert: CorosyncClientStuck
+        expr: |
+          (corosync_ipc_queued_messages > 0 unless on (job, instance) instance:corosync_ipc_unread:seconds)
+          * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: A client does not read its messages, so corosync may run out of memory.
+          description: >-
+            Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} holds {{ $value | printf "%.0f" }} messages for {{ $labels.process }}.
+            Find out why that process hangs, and watch corosync's memory.
+          runbook_url: http://{{ $labels.instance }}/runbook#corosyncclientstuck
+
+  # These wait for five minutes or more, and read many series, so once a minute is enough.
+  - name: corosync-slow
+    interval: 1m
+    rules:
+      - alert: CorosyncQdeviceNotVoting
+        expr: |
+          min by (job, cluster, node_id, node, kept_labels) (
+            (corosync_qdevice_casting_vote == 0 and on (job, instance) corosync_qdevice_info)
+            * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+          )
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The quorum device's vote is missing on a node.
+          description: >-
+            {{ $labels.node }} of cluster {{ $labels.cluster }} does not cast the quorum device's vote.
+            Run corosync-qdevice-tool -sv there.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncqdevicenotvoting"
+
+      # Exporters that cannot connect, although corosync may be running.
+      - record: instance:corosync_access:refused
+        expr: |
+          group by (job, instance, reason, kept_labels) (corosync_exporter_connect_blocked == 1)
+          * on (job, instance) group_left (cluster) instance:corosync_node:info
+
+      # If corosync is too busy, readings do not fail, but get old.
+      - alert: CorosyncReadingFails
+        expr: |
+          (
+            (corosync_exporter_source_up == 0 or corosync_exporter_source_age_seconds > 300)
+            and on (job, instance) corosync_up == 1
+          )
+          * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+          or instance:corosync_access:refused
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The exporter cannot read some values from corosync, so alerts on them cannot fire.
+          description: >-
+            {{ if $labels.source }}The exporter on {{ $labels.instance }} cannot read from {{ $labels.source }}.
+            {{- else if eq $labels.reason "shm_full" }}/dev/shm is full on {{ $labels.instance }}, so the exporter cannot connect to corosync.
+            {{- else if eq $labels.reason "shm_not_shared" }}The exporter on {{ $labels.instance }} has another /dev/shm than corosync.
+            {{- else if eq $labels.reason "memory" }}The exporter on {{ $labels.instance }} lacks the memory to connect to corosync.
+            {{- else if eq $labels.reason "descriptors" }}The exporter on {{ $labels.instance }} or its corosync has no file descriptors left.
+            {{- else if eq $labels.reason "version" }}Corosync on {{ $labels.instance }} is too old for the exporter.
+            {{- else }}Corosync refuses the exporter on {{ $labels.instance }}.{{ end }} Its log says what to do.
+          runbook_url: http://{{ $labels.instance }}/runbook#corosyncreadingfails
+
+      - alert: CorosyncTargetListedTwice
+        expr: |
+          (count by (job, instance) (up{job=~".*corosync.*"} or up and on (job, instance) corosync_up{job!=""}) > 1)
+          * on (job, instance) group_right group by (job, instance, kept_labels) (up)
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: Prometheus has an exporter twice, with different labels, so most alerts ignore it.
+          description: "{{ $labels.instance }} occurs {{ $value }} times in the targets of job {{ $labels.job }}. Remove the wrong entry."
+          runbook_url: http://{{ $labels.instance }}/runbook#corosynctargetlistedtwice
 
       # Below 2 ms, no usual token timeout is in danger.
       - alert: CorosyncLinkLatencyHigh
@@ -601,13 +916,19 @@ groups:
           (corosync_link_mtu_bytes and corosync_link_connected == 1)
           * on (job, instance) group_left (cluster, from) label_join(instance:corosync_node:info, "from", "", "node_id")
 
-      # A tenth below the other direction, for which label_join swaps the two ids, or below the past. Encryption
-      # takes less than a tenth.
+      # The MTU of the other direction, for which label_join swaps the two ids. That is slow, so only where MTUs differ.
+      - record: link:corosync_link_mtu_bytes:reverse
+        expr: |
+          label_join(label_join(label_join(
+            link:corosync_link_mtu_bytes:connected and on (job, cluster) stddev by (job, cluster) (link:corosync_link_mtu_bytes:connected) > 0,
+          "to", "", "node_id"), "node_id", "", "from"), "from", "", "to")
+
+      # A tenth below the other direction, or below the past. Encryption takes less than a tenth.
       - alert: CorosyncLinkMtuLow
         expr: |
           link:corosync_link_mtu_bytes:connected
           < on (job, cluster, from, node_id, link) group_left 0.9 * max by (job, cluster, from, node_id, link) (
-            label_join(label_join(label_join(link:corosync_link_mtu_bytes:connected, "to", "", "node_id"), "node_id", "", "from"), "from", "", "to")
+            link:corosync_link_mtu_bytes:reverse
             or link:corosync_link_mtu_bytes:connected offset 1d
             or link:corosync_link_mtu_bytes:connected offset 1h
           )
@@ -620,37 +941,6 @@ groups:
             Link {{ $labels.link }} from {{ $labels.instance }} of cluster {{ $labels.cluster }} to {{ $labels.node }} has an MTU of {{ $value }} bytes.
             Compare the MTU of its interfaces and switch ports.
           runbook_url: http://{{ $labels.instance }}/runbook#corosynclinkmtulow
-
-  - name: corosync-totem
-    rules:
-      # Corosync 2.4 has rings in place of links. All nodes mark the ring, wherever the fault is.
-      - alert: CorosyncRingFaulty
-        expr: |
-          group by (job, cluster, ring) (
-            (corosync_rrp_ring_faulty == 1) * on (job, instance) group_left (cluster) instance:corosync_cluster:info
-          )
-        for: 1m
-        labels:
-          severity: warning
-        annotations:
-          summary: A redundant ring is faulty, so the cluster depends on the other one.
-          description: >-
-            Corosync has marked ring {{ $labels.ring }} of cluster {{ $labels.cluster }} as faulty.
-            Ping each node's address on that ring.
-
-      # Token losses in the other phases are part of forming a new ring.
-      - alert: CorosyncTokenLosses
-        expr: |
-          (increase(corosync_totem_token_losses_total{phase="operational"}[30m]) > 3.5 and on (job, instance, cluster) corosync_up)
-          * on (job, instance) group_left (cluster) instance:corosync_cluster:info
-        labels:
-          severity: warning
-        annotations:
-          summary: Corosync keeps losing its token, so the nodes must form new memberships.
-          description: >-
-            Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} lost the token about {{ $value | printf "%.0f" }} times in half an hour.
-            Look on the status pages for links that flap, and for pauses.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosynctokenlosses
 
       # More than 1 % of the messages, and at least six a minute, because an idle cluster sends few.
       - alert: CorosyncRetransmits
@@ -673,42 +963,3 @@ groups:
             Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} resends {{ $value | printf "%.1f" }} messages a second.
             Look for lost packets with ping -s 1400 between the nodes.
           runbook_url: http://{{ $labels.instance }}/runbook#corosyncretransmits
-
-      # Corosync reports a pause from about half of the token timeout on.
-      - alert: CorosyncSchedulingPauses
-        expr: |
-          (
-            corosync_scheduling_pause_last_seconds
-            and abs(corosync_exporter_time_seconds - corosync_scheduling_pause_last_timestamp_seconds) < 15 * 60
-          )
-          * on (job, instance) group_left (cluster) instance:corosync_cluster:info
-        labels:
-          severity: warning
-        annotations:
-          summary: Corosync got no CPU time for so long that the cluster nearly lost the node.
-          description: >-
-            Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} got no CPU time for {{ $value | humanizeDuration }} within the last 15 minutes.
-            Look for a snapshot, a migration or swapping at that time.
-
-      - alert: CorosyncNetworkFault
-        expr: (corosync_totem_network_fault == 1) * on (job, instance) group_left (cluster) instance:corosync_cluster:info
-        for: 1m
-        labels:
-          severity: warning
-        annotations:
-          summary: Corosync cannot form a membership and suspects a firewall or the network interface.
-          description: >-
-            Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} reports a broken network.
-            Check that its firewall passes the UDP ports 5405 and up.
-
-      - alert: CorosyncClientStuck
-        expr: (corosync_ipc_queued_messages > 0) * on (job, instance) group_left (cluster) instance:corosync_cluster:info
-        for: 2m
-        labels:
-          severity: warning
-        annotations:
-          summary: A client does not read its messages, so corosync may run out of memory.
-          description: >-
-            Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} holds {{ $value | printf "%.0f" }} messages for {{ $labels.process }}.
-            Find out why that process hangs, and watch corosync's memory.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncclientstuck

@@ -75,8 +75,42 @@ groups:
             )
           )
 
-  # The series `cluster:…`, fifteen for each cluster of any size: for overviews, federation and remote_write.
-  # cluster:corosync_outage:seconds is among the alerts.
+      # Two clusters have this name: two nodes have the same id, or no node is in the lists of all.
+      - record: job_cluster:corosync_name:shared
+        expr: |
+          count by (job, cluster, node_id) (instance:corosync_node:info{node_id!=""} and on (job, instance) corosync_up == 1) > 1
+          or on (job, cluster)
+          count by (job, cluster) (instance:corosync_cluster:info and on (job, instance) corosync_members)
+          > max by (job, cluster) (count by (job, cluster, node_id, node) (
+            group by (job, instance, node_id, node) (corosync_node_member)
+            * on (job, instance) group_left (cluster) topk by (job, instance) (1, instance:corosync_cluster:info)
+          ))
+
+      # The last checksum of each of their nodes. It is remembered for as long as the checksums differ.
+      - record: instance:corosync_namesake:checksum
+        expr: |
+          group by (job, instance, cluster) (instance:corosync_node:info) * on (job, instance) group_left () (
+            max by (job, instance) (corosync_config_checksum) or max by (job, instance) (last_over_time(instance:corosync_namesake:checksum[1h]))
+          )
+          and on (job, cluster)
+          (job_cluster:corosync_name:shared or stddev by (job, cluster) (last_over_time(instance:corosync_namesake:checksum[1h])) > 0)
+
+      # The same as a label, if it tells the clusters apart.
+      - record: instance:corosync_namesake:info
+        expr: |
+          count_values by (job, instance, cluster) ("checksum", instance:corosync_namesake:checksum)
+          and on (job, cluster) stddev by (job, cluster) (instance:corosync_namesake:checksum) > 0
+
+      # Each exporter, whether it answers or not, with all labels that an alert about its cluster needs.
+      - record: instance:corosync_target:info
+        expr: |
+          group by (job, instance, cluster, checksum, node_id, node, kept_labels) (
+            instance:corosync_exporter:up * on (job, instance) group_left (checksum) topk by (job, instance) (1, instance:corosync_namesake:info)
+            or on (job, instance) instance:corosync_exporter:up
+            or on (job, instance) instance:corosync_node:info
+          )
+
+  # A summary of each cluster of any size: for overviews, federation and remote_write.
   - name: corosync-clusters
     rules:
       - record: cluster:corosync_exporter:count
@@ -121,6 +155,14 @@ groups:
         expr: |
           min by (job, cluster) (
             instance:corosync_cluster:info * on (job, instance) group_left min by (job, instance) (corosync_quorate)
+          )
+
+      # How long no node has had quorum; 0 while any has it. The second metric speaks for an older exporter.
+      - record: cluster:corosync_outage:seconds
+        expr: |
+          min by (job, cluster) (
+            instance:corosync_node:info * on (job, instance) group_left
+            max by (job, instance) (corosync_quorum_overdue_seconds or corosync_quorum_loss_seconds == 0)
           )
 
       # Votes to spare, as the nodes with quorum see them.
@@ -187,16 +229,16 @@ groups:
           max by (job, instance) (last_over_time(corosync_quorate[2m]) unless corosync_up == 0)
           * on (job, instance) group_left (cluster) topk by (job, instance) (1, instance:corosync_node:info)
 
-      # Losses that are over, and were too short for a critical alert.
+      # Losses that are over, and that no critical alert has reported.
       - record: instance:corosync_quorum_losses:recent
         expr: |
           (
             corosync_quorum_losses_total > 0 and corosync_quorate == 1
             and corosync_exporter_time_seconds - corosync_quorum_last_change_timestamp_seconds < 10 * 60
-            unless max_over_time(corosync_quorum_overdue_seconds[15m]) > 30
+            unless on (job, instance) max_over_time(instance:corosync_long_loss:open[15m]) > 0
           )
           * on (job, instance) group_left (cluster, node_id, node) instance:corosync_node:info
-          unless on (job, cluster) max_over_time(cluster:corosync_outage:seconds[15m]) > 5
+          unless on (job, cluster) max_over_time(job_cluster:corosync_outage:open[15m]) == 1
 
       # Nodes that have quorum while another node with quorum misses them: the time of the sample, and the age of
       # their ring.
@@ -213,11 +255,17 @@ groups:
           * on (job, instance) group_left (cluster, node_id, node)
           sgn(instance:corosync_quorate_and_missed:timestamp_seconds)
 
-      # The rings that totem has formed, minus those that corosync has announced.
+      # The rings that totem had formed when the membership was last seen settled.
+      - record: instance:corosync_announced_rings:count
+        expr: |
+          max by (job, instance) (corosync_totem_phase_entries_total{phase="operational"} and on (job, instance) corosync_membership_unsettled_seconds == 0)
+          or instance:corosync_announced_rings:count and on (job, instance) corosync_up == 1
+
+      # The rings that it has formed since then; 0 on a healthy cluster.
       - record: instance:corosync_unannounced_rings:count
         expr: |
-          max by (job, instance) (corosync_totem_phase_entries_total{phase="operational"})
-          - max by (job, instance) (corosync_membership_changes_total)
+          0 * max by (job, instance) (corosync_membership_unsettled_seconds == 0)
+          or max by (job, instance) (corosync_totem_phase_entries_total{phase="operational"}) - instance:corosync_announced_rings:count >= 0
 
       - record: instance:corosync_members:outdated
         expr: group by (job, instance) (corosync_membership_unsettled_seconds > 15)

@@ -6,7 +6,7 @@ rule_files:
 evaluation_interval: 1m
 group_eval_order:
   [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
 
 tests:
   - name: both nodes have one warning, b has a second one, and both restart corosync at 15:00
@@ -27,10 +27,12 @@ tests:
             exp_annotations:
               summary: The configuration of corosync works now, but may fail at the next restart or fault.
               description: "The check qnetd_on_a_node finds a problem in cluster east. The status page of each node says what to change."
+              runbook_url: /consoles/corosync-runbook.html#corosyncconfigunsafe
           - exp_labels: {severity: warning, job: corosync, cluster: east, check: will_not_start}
             exp_annotations:
               summary: The configuration of corosync works now, but may fail at the next restart or fault.
               description: "The check will_not_start finds a problem in cluster east. The status page of each node says what to change."
+              runbook_url: /consoles/corosync-runbook.html#corosyncconfigunsafe
       - {<<: *unsafe, eval_time: 17m}
       - {alertname: CorosyncConfigUnsafe, eval_time: 27m}
 

@@ -6,7 +6,7 @@ rule_files:
 evaluation_interval: 15s
 group_eval_order:
   [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
 
 tests:
   - name: a host dies, and its exporter with it; the names that it had are remembered
@@ -40,6 +40,7 @@ tests:
             exp_annotations:
               summary: An exporter does not answer, so corosync on its node is not monitored.
               description: "a:1 of cluster prod has not answered Prometheus for five minutes. Check that the host is up, then the service prometheus-corosync-exporter."
+              runbook_url: /consoles/corosync-runbook.html#corosyncexporterdown
 
   - name: a host that reboots within five minutes, and targets of other kinds
     interval: 15s
@@ -67,6 +68,7 @@ tests:
             exp_annotations:
               summary: An exporter does not answer, so corosync on its node is not monitored.
               description: "a:1 of cluster east has not answered Prometheus for five minutes. Check that the host is up, then the service prometheus-corosync-exporter."
+              runbook_url: /consoles/corosync-runbook.html#corosyncexporterdown
 
   - name: a whole cluster out of sight
     interval: 1m
@@ -107,6 +109,7 @@ tests:
             exp_annotations:
               summary: Corosync is not running on a node, or accepts no connection.
               description: "Corosync on a:1 (node1 of cluster prod) is stopped or has crashed. See systemctl status corosync."
+              runbook_url: http://a:1/runbook#corosyncdown
 
   # Node a is down from 5:17, for good. Node b restarts twice, and is down for 100 s each time.
   - name: the exporter shows for how long corosync has been down
@@ -174,6 +177,7 @@ tests:
             exp_annotations:
               summary: Corosync is running on a node but does not answer.
               description: "Corosync on a:1 (node1 of cluster prod) hangs. Its services may still run while other nodes start them, too. Check on another node whether it was fenced."
+              runbook_url: http://a:1/runbook#corosynchung
 
   - name: corosync hangs as the exporter starts, which waits for its connection
     interval: 15s
@@ -193,6 +197,7 @@ tests:
             exp_annotations:
               summary: Corosync is running on a node but does not answer.
               description: "Corosync on a:1 ( of cluster ) hangs. Its services may still run while other nodes start them, too. Check on another node whether it was fenced."
+              runbook_url: http://a:1/runbook#corosynchung
 
   - name: corosync is busy, as in a partition that is not transitive, and says a word now and then
     interval: 15s
@@ -290,6 +295,7 @@ tests:
             exp_annotations:
               summary: Two clusters in one job have the same name, so alerts mix them up.
               description: "2 exporters of cluster hacluster report to be node 1. Give the targets of each cluster a label named cluster."
+              runbook_url: /consoles/corosync-runbook.html#corosyncclusternameshared
 
   - name: the same with a label on the targets
     interval: 1m
@@ -371,7 +377,6 @@ tests:
         eval_time: 45m
         exp_samples:
           - {labels: '{alertname="CorosyncClusterQuorumLost", cluster="east"}', value: 1}
-          - {labels: '{alertname="CorosyncExporterDown", cluster="east"}', value: 1}
 
   # a is cut off from 5:00. The scrape at 10:00 fails.
   - name: one failed scrape does not end an alert
@@ -478,7 +483,6 @@ tests:
         eval_time: 30m
         exp_samples:
           - {labels: '{alertname="CorosyncClusterQuorumLost"}', value: 1}
-          - {labels: '{alertname="CorosyncExporterDown"}', value: 1}
 
   - name: a host was replaced, and its old address is still a target
     interval: 15s
@@ -577,15 +581,14 @@ tests:
       - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x20 0x3 stale}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 6+15x3 stale}
       - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 6+15x3 stale}
+      - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x20 0x3 stale}
     promql_expr_test:
-      - expr: group by (alertname) (ALERTS{severity="critical", alertstate="firing"})
-        eval_time: 20m
-        exp_samples:
-          - {labels: '{alertname="CorosyncClusterQuorumLost"}', value: 1}
-          - {labels: '{alertname="CorosyncExporterDown"}', value: 1}
-      - expr: group by (alertname) (ALERTS{severity="critical", alertstate="firing"})
-        eval_time: 25m
-        exp_samples: [{labels: '{alertname="CorosyncExporterDown"}', value: 1}]
+      # One page from 5:15 on, without a gap, until the last sample of the targets at 31:15 is five minutes old.
+      # At 36:15 itself, it counts for Prometheus 2, but not for 3.
+      - expr: sum by (alertname) (count_over_time(ALERTS{severity="critical"}[40m]))
+        eval_time: 36m
+        exp_samples: [{labels: '{alertname="CorosyncClusterQuorumLost"}', value: 124}]
+      - {expr: 'count_over_time(ALERTS{severity="critical"}[220s])', eval_time: 40m}
 
   # The targets of the cluster old were deleted at 5:00. From 20:00, its hosts are those of the cluster new, without a record.
   - name: the hosts of a former cluster get a new one, and its corosync has never started

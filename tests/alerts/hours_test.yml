@@ -6,7 +6,7 @@ rule_files:
 evaluation_interval: 1m
 group_eval_order:
   [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
 
 tests:
   # Link 0 becomes slow; link 1 has always been slow; link 2 is five times as slow as before, but still fast.
@@ -95,4 +95,5 @@ tests:
             exp_annotations:
               summary: The quorum device's vote is missing on a node.
               description: "node1 of cluster east does not cast the quorum device's vote. Run corosync-qdevice-tool -sv there."
+              runbook_url: /consoles/corosync-runbook.html#corosyncqdevicenotvoting
       - {alertname: CorosyncQdeviceNotVoting, eval_time: 151m}

@@ -6,7 +6,7 @@ rule_files:
 evaluation_interval: 15s
 group_eval_order:
   [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
 
 tests:
   # One of two links to node2 is down.
@@ -61,3 +61,19 @@ tests:
               summary: A link goes down and comes up again and again.
               description: "Link 0 from a:1 of cluster east to node2 went down about 4 times in half an hour. Look for errors with ip -s link on both ends."
               runbook_url: http://a:1/runbook#corosynclinkflapping
+
+  - name: node3 has an older config_version, and exits five times; the link to node2 flaps, too
+    interval: 1m
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x50}
+      - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: 1x50}
+      - {series: 'corosync_local_node_info{job="corosync", instance="c:1", cluster="east", cluster_name="east", node_id="3", node="node3"}', values: 1x50}
+      - {series: 'corosync_node_config_outdated{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3"}', values: _x2 1x6 stale}
+      - {series: 'corosync_link_failures_total{job="corosync", instance="a:1", cluster="east", node_id="3", node="node3", link="0"}', values: 0 0+1x5 5x44}
+      - {series: 'corosync_link_failures_total{job="corosync", instance="c:1", cluster="east", node_id="1", node="node1", link="0"}', values: 0 0+1x5 5x44}
+      - {series: 'corosync_link_failures_total{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2", link="0"}', values: 0 0+1x5 5x44}
+    promql_expr_test:
+      - expr: group by (instance, node) (count_over_time(ALERTS{alertname="CorosyncLinkFlapping"}[50m]))
+        eval_time: 50m
+        exp_samples:
+          - {labels: '{instance="a:1", node="node2"}', value: 1}

@@ -6,7 +6,7 @@ rule_files:
 evaluation_interval: 15s
 group_eval_order:
   [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
 
 tests:
   # node2 has no exporter; c is cut off and misses all others.
@@ -32,6 +32,7 @@ tests:
             exp_annotations:
               summary: A configured node is not a member of the cluster.
               description: "node2 (id 2) is not a member of cluster east. Check that it is on, and that corosync runs there."
+              runbook_url: /consoles/corosync-runbook.html#corosyncmembermissing
 
   - name: without a quorum provider there is no verdict, and members all the same
     interval: 15s
@@ -58,6 +59,7 @@ tests:
             exp_annotations:
               summary: A node leaves and joins the cluster again and again.
               description: "A node of cluster east has left about 5 times in half an hour. The status pages show which one. Check its load and its network."
+              runbook_url: /consoles/corosync-runbook.html#corosyncmembershipflapping
 
   # A rolling restart of 16 nodes: many ring changes, but a has seen each node join only once or twice.
   - name: a rolling restart of a large cluster is no flapping

@@ -7,7 +7,7 @@ rule_files:
 evaluation_interval: 1m
 group_eval_order:
   [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
 
 tests:
   # Each node is seen twice: while corosync is down, and when it has been alone for 40 s.
@@ -178,3 +178,22 @@ tests:
           - {labels: 'cluster:corosync_links_down:sum{job="corosync", cluster="east"}', value: 1}
           - {labels: 'cluster:corosync_link_latency_seconds:max{job="corosync", cluster="east"}', value: 0.002}
           - {labels: 'cluster:corosync_totem_retransmits:rate5m{job="corosync", cluster="east"}', value: 2}
+
+  # It lasts from 2:50 to 4:50. At 4:00, the sample of b shows only 14 s of it; at 5:00, that of a shows its end.
+  - name: a split brain of two minutes, which no evaluation sees on both nodes
+    interval: 1s
+    input_series:
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: _x51 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x51 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster="east", cluster_name="east", node_id="1", node="node1"}', values: _x51 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: _x171 1 _x59 61 _x59 stale}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: _x4 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x4 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster="east", cluster_name="east", node_id="2", node="node2"}', values: _x4 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1 _x59 1}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="b:1", cluster="east", node_id="1", node="node1"}', values: _x184 14 _x59 74 _x59 stale}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="CorosyncSplitBrain"}', eval_time: 4m}
+      - expr: count(ALERTS{alertname="CorosyncSplitBrain"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{}', value: 1}

@@ -6,7 +6,7 @@ rule_files:
 evaluation_interval: 15s
 group_eval_order:
   [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
 
 tests:
   # Each corosync is scraped when it has been alone for 4 s. The switch blocks the traffic of the third one
@@ -82,7 +82,8 @@ tests:
           - exp_labels: {severity: critical, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
               summary: A node has no quorum. Its HA services stop, or it is fenced.
-              description: "a:1 ( of cluster east) has had no quorum for at least 35s. Check its links with corosync-cfgtool -s. Do not lower its expected votes."
+              description: "a:1 ( of cluster east) has had no quorum since 1970-01-01 00:01:40 +0000 UTC or earlier. Check its links with corosync-cfgtool -s. Do not lower its expected votes."
+              runbook_url: http://a:1/runbook#corosyncquorumlost
 
   # First c is cut off, and a minute later all nodes are. Then corosync restarts on a, and the exporter
   # restarts on b.
@@ -112,11 +113,11 @@ tests:
         eval_time: 25m
         exp_samples:
           - {labels: '{alertname="CorosyncClusterQuorumLost", alertstate="firing", severity="critical", job="corosync", cluster="east"}', value: 76}
-      # The alert of c ends two minutes after that of the cluster has begun.
+      # The alert of c, from 5:45 on, stays, because c still has no quorum.
       - expr: count_over_time(ALERTS{alertname="CorosyncQuorumLost", alertstate="firing", instance="c:1"}[25m])
         eval_time: 25m
         exp_samples:
-          - {labels: '{alertname="CorosyncQuorumLost", alertstate="firing", severity="critical", job="corosync", instance="c:1", cluster="east"}', value: 10}
+          - {labels: '{alertname="CorosyncQuorumLost", alertstate="firing", severity="critical", job="corosync", instance="c:1", cluster="east"}', value: 78}
       # For the other nodes, only the alert of the cluster fires.
       - {expr: 'ALERTS{alertname="CorosyncQuorumLost", instance!="c:1"}', eval_time: 15m}
     alert_rule_test:
@@ -221,8 +222,8 @@ tests:
       - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster="east", cluster_name="east", node_id="1", node="node1"}', values: 1x69}
       - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster="east", cluster_name="east", node_id="2", node="node2"}', values: _x12 1x60}
     promql_expr_test:
-      - {expr: 'ALERTS{alertname="CorosyncClusterQuorumLost"}', eval_time: 4m15s}
-      - {<<: *rings, eval_time: 4m30s}
+      - {expr: 'ALERTS{alertname="CorosyncClusterQuorumLost"}', eval_time: 3m}
+      - {<<: *rings, eval_time: 3m15s}
 
   # In this two_node cluster without wait_for_all, a corosync that starts is alone and quorate for 2 s. The
   # page of b is from that time, and that of a is from when b was down. The exporter on b has also just

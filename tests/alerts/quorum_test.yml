@@ -7,7 +7,7 @@ rule_files:
 evaluation_interval: 15s
 group_eval_order:
   [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
 
 tests:
   - name: node a is cut off from b and c
@@ -33,7 +33,8 @@ tests:
           - exp_labels: {severity: critical, job: corosync, instance: "a:1", cluster: east, node_id: "7", node: node7}
             exp_annotations:
               summary: A node has no quorum. Its HA services stop, or it is fenced.
-              description: "a:1 (node7 of cluster east) has had no quorum for at least 37s. Check its links with corosync-cfgtool -s. Do not lower its expected votes."
+              description: "a:1 (node7 of cluster east) has had no quorum since 1970-01-01 00:05:08 +0000 UTC or earlier. Check its links with corosync-cfgtool -s. Do not lower its expected votes."
+              runbook_url: http://a:1/runbook#corosyncquorumlost
 
   - name: all nodes lose quorum, with nothing but job and instance on the series
     interval: 15s
@@ -57,6 +58,7 @@ tests:
             exp_annotations:
               summary: No node of the cluster has quorum. Its HA services stop.
               description: "No node of cluster  that Prometheus sees has quorum. Find the missing nodes with corosync-quorumtool -s, and start them or repair their network."
+              runbook_url: /consoles/corosync-runbook.html#corosyncclusterquorumlost
       # The alerts of single nodes must not be notified in addition.
       - {alertname: CorosyncQuorumLost, eval_time: 8m}
 
@@ -132,6 +134,7 @@ tests:
             exp_annotations:
               summary: No node of the cluster has quorum. Its HA services stop.
               description: "No node of cluster east that Prometheus sees has quorum. Find the missing nodes with corosync-quorumtool -s, and start them or repair their network."
+              runbook_url: /consoles/corosync-runbook.html#corosyncclusterquorumlost
 
   # Nodes 3 and 4 were removed from the configuration, so two of two nodes are more than half.
   - name: corosync is down on both nodes that are left of four
@@ -169,6 +172,7 @@ tests:
             exp_annotations:
               summary: No node of the cluster has quorum. Its HA services stop.
               description: "No node of cluster east that Prometheus sees has quorum. Find the missing nodes with corosync-quorumtool -s, and start them or repair their network."
+              runbook_url: /consoles/corosync-runbook.html#corosyncclusterquorumlost
 
   # With two_node, the other node keeps quorum.
   - name: the only node with an exporter is stopped on purpose
@@ -229,20 +233,21 @@ tests:
       - {series: 'corosync_nodes{job="corosync", instance="b:1"}', values: 3x102}
       - {series: 'corosync_down_seconds{job="corosync", instance="b:1"}', values: 0x20 7+15x20 0x60}
       - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1"}', values: 0x20 stale _x20 0x60}
-      - {series: 'up{job="corosync", instance="c:1"}', values: 1x120}
-      - {series: 'corosync_up{job="corosync", instance="c:1"}', values: 1x20 0x100}
+      - {series: 'up{job="corosync", instance="c:1"}', values: 1x60 stale}
+      - {series: 'corosync_up{job="corosync", instance="c:1"}', values: 1x20 0x39 stale}
       - {series: 'corosync_quorate{job="corosync", instance="c:1"}', values: 1x20 stale}
       - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="c:1"}', values: 0x20 stale}
-      - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="c:1", source="cmap"}', values: 2x20 9+15x80}
-      - {series: 'corosync_local_node_info{job="corosync", instance="c:1", cluster_name="old", node_id="3", node="node3"}', values: 1x121}
-      - {series: 'corosync_nodes{job="corosync", instance="c:1"}', values: 3x121}
-      - {series: 'corosync_down_seconds{job="corosync", instance="c:1"}', values: 0x20 7+15x100}
+      - {series: 'corosync_exporter_source_age_seconds{job="corosync", instance="c:1", source="cmap"}', values: 2x20 9+15x39 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="c:1", cluster_name="old", node_id="3", node="node3"}', values: 1x60 stale}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1"}', values: 3x60 stale}
+      - {series: 'corosync_down_seconds{job="corosync", instance="c:1"}', values: 0x20 7+15x39 stale}
       - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1"}', values: 0x20 stale}
     promql_expr_test:
       - expr: group by (cluster) (ALERTS{alertname="CorosyncClusterQuorumLost", alertstate="firing"})
-        eval_time: 10m
+        eval_time: 15m
         exp_samples: [{labels: '{cluster="old"}', value: 1}]
-      - {expr: 'ALERTS{alertname="CorosyncClusterQuorumLost", alertstate="firing"}', eval_time: 14m}
+      # The last target of the old cluster is removed at 15:15.
+      - {expr: 'ALERTS{alertname="CorosyncClusterQuorumLost", alertstate="firing"}', eval_time: 15m15s}
 
   - name: a loss of five seconds between two scrapes, one a minute
     interval: 1m
@@ -263,10 +268,10 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
               summary: A node lost quorum and has it again.
-              description: "a:1 ( of cluster east) lost quorum within the last ten minutes and has it again. Its status page shows which nodes left, and when."
+              description: "a:1 ( of cluster east) lost quorum within the last minutes and has it again. Its status page shows which nodes left, and when."
               runbook_url: http://a:1/runbook#corosyncquorumlostbriefly
       - {<<: *told, eval_time: 14m}
-      - {alertname: CorosyncQuorumLostBriefly, eval_time: 17m}
+      - {alertname: CorosyncQuorumLostBriefly, eval_time: 18m}
 
   # The timestamps in the series fit promtool's clock, which starts at 0.
   - name: a loss before the exporter's first scrape
@@ -282,7 +287,7 @@ tests:
     alert_rule_test:
       - {<<: *told, eval_time: 6m}
       - {<<: *told, eval_time: 14m}
-      - {alertname: CorosyncQuorumLostBriefly, eval_time: 15m}
+      - {alertname: CorosyncQuorumLostBriefly, eval_time: 16m15s}
 
   - name: a loss between two scrapes, as the exporter restarts and its counter comes to the same
     interval: 15s
@@ -310,7 +315,7 @@ tests:
       - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="a:1", cluster="east"}', values: 0x20 1x79}
     alert_rule_test:
       - {<<: *told, eval_time: 6m}
-      - {alertname: CorosyncQuorumLostBriefly, eval_time: 16m}
+      - {alertname: CorosyncQuorumLostBriefly, eval_time: 16m45s}
 
   - name: the node forms its first membership, which is no loss
     interval: 15s
@@ -344,10 +349,12 @@ tests:
       - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x200}
       - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0x200}
     promql_expr_test:
+      # From 5:30 to 11:00. Prometheus 2, whose ranges include their start, adds 11:15.
       - expr: count_over_time(ALERTS{alertname=~"CorosyncQuorumLost.*", alertstate="firing"}[50m]) > 0
-        eval_time: 50m
+        eval_time: 11m
         exp_samples:
-          - {labels: '{alertname="CorosyncQuorumLost", alertstate="firing", severity="critical", job="corosync", instance="a:1", cluster="east"}', value: 26}
+          - {labels: '{alertname="CorosyncQuorumLost", alertstate="firing", severity="critical", job="corosync", instance="a:1", cluster="east"}', value: 23}
+      - {expr: 'count_over_time(ALERTS{alertname=~"CorosyncQuorumLost.*", alertstate="firing"}[38m40s])', eval_time: 50m}
 
   # The loss lasts 20 s: long enough for the alert of the cluster, but too short for that of the node.
   - name: a loss of the whole cluster that its own alert told
@@ -392,6 +399,7 @@ tests:
 
   # Prometheus starts five minutes after the nodes have lost their quorum, and the exporters have started
   # during the loss, too.
+  # No page in the first minute: the node with quorum may be one that Prometheus has not scraped yet.
   - name: the first samples already show a long loss
     interval: 15s
     input_series:
@@ -528,6 +536,7 @@ tests:
             exp_annotations:
               summary: The next failure may cost the cluster its quorum.
               description: "Cluster east is quorate, but the next failure may cost it its quorum. Postpone reboots, and bring back the votes that corosync-quorumtool -s lacks."
+              runbook_url: /consoles/corosync-runbook.html#corosyncquorumatrisk
 
   # The nodes have 1, 1 and 3 votes. In the cluster west, no node is missing; that it depends on node 3 is
   # intended.
@@ -556,6 +565,7 @@ tests:
             exp_annotations:
               summary: The next failure may cost the cluster its quorum.
               description: "Cluster east is quorate, but the next failure may cost it its quorum. Postpone reboots, and bring back the votes that corosync-quorumtool -s lacks."
+              runbook_url: /consoles/corosync-runbook.html#corosyncquorumatrisk
 
   # Of four nodes, two are left, and corosync has lowered the expected votes to two.
   - name: last_man_standing expects no more votes than there are
@@ -580,6 +590,7 @@ tests:
             exp_annotations:
               summary: The next failure may cost the cluster its quorum.
               description: "Cluster east is quorate, but the next failure may cost it its quorum. Postpone reboots, and bring back the votes that corosync-quorumtool -s lacks."
+              runbook_url: /consoles/corosync-runbook.html#corosyncquorumatrisk
 
   # Of three nodes, one is missing, and the other two need the device. In the cluster west, they do not.
   - name: a quorum device has more votes than there are to spare
@@ -602,6 +613,7 @@ tests:
             exp_annotations:
               summary: The next failure may cost the cluster its quorum.
               description: "Cluster east is quorate, but the next failure may cost it its quorum. Postpone reboots, and bring back the votes that corosync-quorumtool -s lacks."
+              runbook_url: /consoles/corosync-runbook.html#corosyncquorumatrisk
 
   - name: no vote to spare, as ever, with two_node, with two nodes without it, or not quorate at all
     interval: 15s
@@ -696,6 +708,7 @@ tests:
             exp_annotations:
               summary: The cluster has split into parts that both have quorum. Shared data is in danger.
               description: "2 nodes of cluster east have quorum, but other nodes with quorum count them as missing. Unless fencing is under way, switch one part off before you repair the network."
+              runbook_url: /consoles/corosync-runbook.html#corosyncsplitbrain
 
   # The host of b dies. Its last sample, "quorate", remains until a scrape of it has failed.
   - name: a node dies between two scrapes, one a minute
@@ -775,6 +788,14 @@ tests:
       - {series: 'corosync_local_node_info{job="corosync", instance="b3:1", cluster_name="hacluster", node_id="3", node="node3"}', values: 1x80}
       - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b3:1"}', values: 0x80}
       - {series: 'corosync_node_missing_seconds{job="corosync", instance="b3:1", node_id="1", node="node1"}', values: 600+15x80}
+      - {series: 'corosync_members{job="corosync", instance="a1:1"}', values: 2x80}
+      - {series: 'corosync_nodes{job="corosync", instance="a1:1"}', values: 3x80}
+      - {series: 'corosync_members{job="corosync", instance="a2:1"}', values: 2x80}
+      - {series: 'corosync_nodes{job="corosync", instance="a2:1"}', values: 3x80}
+      - {series: 'corosync_members{job="corosync", instance="b2:1"}', values: 2x80}
+      - {series: 'corosync_nodes{job="corosync", instance="b2:1"}', values: 3x80}
+      - {series: 'corosync_members{job="corosync", instance="b3:1"}', values: 2x80}
+      - {series: 'corosync_nodes{job="corosync", instance="b3:1"}', values: 3x80}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertname="CorosyncSplitBrain"}[15m])', eval_time: 15m}
       - expr: instance:corosync_quorate_and_missed:timestamp_seconds
@@ -816,6 +837,7 @@ tests:
             exp_annotations:
               summary: The nodes expect different numbers of votes.
               description: "The nodes of cluster east expect 2 different numbers of votes. Compare corosync-quorumtool -s and corosync.conf on all nodes."
+              runbook_url: /consoles/corosync-runbook.html#corosyncexpectedvotesdiffer
 
   - name: a node was forgotten as corosync.conf was copied
     interval: 1m
@@ -835,6 +857,7 @@ tests:
             exp_annotations:
               summary: The nodes run different versions of corosync.conf.
               description: "config_version differs by up to 2 between the nodes of cluster east. Give all nodes the newest corosync.conf, and reload."
+              runbook_url: /consoles/corosync-runbook.html#corosyncconfigversionsdiffer
 
   - name: a node cannot apply the new corosync.conf, and another one can after four minutes
     interval: 1m
@@ -873,6 +896,7 @@ tests:
             exp_annotations:
               summary: The nodes run with different configurations.
               description: "The nodes of cluster east run with 2 different configurations. Compare corosync_config_checksum and corosync_votequorum_flag to find the node that differs."
+              runbook_url: /consoles/corosync-runbook.html#corosyncconfigsdiffer
 
   - name: the quorum device votes on node1 only; and a cluster that has none
     interval: 1m
@@ -892,6 +916,7 @@ tests:
             exp_annotations:
               summary: The quorum device's vote is missing on a node.
               description: "node2 of cluster east does not cast the quorum device's vote. Run corosync-qdevice-tool -sv there."
+              runbook_url: /consoles/corosync-runbook.html#corosyncqdevicenotvoting
 
   # On Debian with pcs, corosync does not start at boot. An exporter that has never connected since its
   # start knows neither the cluster nor its nodes.
@@ -1024,3 +1049,23 @@ tests:
             exp_annotations:
               summary: The nodes run with different configurations.
               description: "The nodes of cluster east run with 2 different configurations. Compare corosync_config_checksum and corosync_votequorum_flag to find the node that differs."
+              runbook_url: /consoles/corosync-runbook.html#corosyncconfigsdiffer
+
+  - name: a node has no quorum for 60 s, and only its page says so
+    interval: 15s
+    input_series:
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x80}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x80}
+      - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x20 0x3 1x55}
+      - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x80}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x20 7+15x3 0x55}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="a:1", cluster="east"}', values: 0x20 1x59}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0+15x80}
+      - {series: 'corosync_quorum_last_change_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x21 308x3 368x55}
+    promql_expr_test:
+      - expr: group by (alertname) (count_over_time(ALERTS{alertname=~"CorosyncQuorumLost.*"}[20m]))
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="CorosyncQuorumLost"}', value: 1}

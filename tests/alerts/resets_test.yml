@@ -6,7 +6,7 @@ rule_files:
 evaluation_interval: 1m
 group_eval_order:
   [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
 
 tests:
   - name: one of three machines is reset after it has lost quorum
@@ -30,6 +30,7 @@ tests:
             exp_annotations:
               summary: A machine stopped without a shutdown, and has booted again.
               description: "a:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:01 +0000 UTC. It had lost quorum before. Read what it saw in /api/v1/report on its exporter."
+              runbook_url: http://a:1/runbook#corosynchostreset
       - {<<: *reset, eval_time: 62m}
       - {alertname: CorosyncHostReset, eval_time: 66m}
       - {alertname: CorosyncClusterReset, eval_time: 5m}
@@ -58,10 +59,12 @@ tests:
             exp_annotations:
               summary: A machine stopped without a shutdown, and has booted again.
               description: "a:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:01 +0000 UTC. It had quorum at its last entry. Read what it saw in /api/v1/report on its exporter."
+              runbook_url: http://a:1/runbook#corosynchostreset
           - exp_labels: {severity: warning, job: corosync, instance: "b:1", cluster: east, quorum: unknown}
             exp_annotations:
               summary: A machine stopped without a shutdown, and has booted again.
               description: "b:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:02 +0000 UTC. It is unknown whether it had quorum. Read what it saw in /api/v1/report on its exporter."
+              runbook_url: http://b:1/runbook#corosynchostreset
 
   - name: the exporters restart a day after the resets
     interval: 1m
@@ -118,14 +121,14 @@ tests:
       - {series: 'corosync_nodes{job="corosync", instance="c:1", cluster="east"}', values: _x14 3x90}
     alert_rule_test:
       - {alertname: CorosyncClusterReset, eval_time: 3m}
-      - &cluster
-        alertname: CorosyncClusterReset
+      - alertname: CorosyncClusterReset
         eval_time: 4m
         exp_alerts:
-          - exp_labels: {severity: critical, job: corosync, cluster: east}
-            exp_annotations:
+          - exp_labels: {severity: critical, job: corosync, cluster: east, booted: 1970-01-01 00:03:50 +0000 UTC}
+            exp_annotations: &most
               summary: Most nodes of a cluster stopped without a shutdown, so its services were interrupted.
-              description: "Within ten minutes, 2 of the nodes of cluster east stopped without a shutdown. They have booted again. Check that all services run, then read /api/v1/report on each exporter."
+              description: "More than half of the nodes of cluster east stopped without a shutdown, and were down at the same time. They have booted again. Check that all services run, then read /api/v1/report on each exporter."
+              runbook_url: /consoles/corosync-runbook.html#corosyncclusterreset
       - {alertname: CorosyncClusterReset, eval_time: 81m}
     promql_expr_test:
       # No node's alert outlasts the one that inhibits it.
@@ -150,7 +153,7 @@ tests:
     alert_rule_test:
       - {alertname: CorosyncClusterReset, eval_time: 16m}
 
-  - name: two of three machines are reset nine minutes apart, and the third half an hour before
+  - name: three machines are reset, each after the one before is back
     interval: 1m
     input_series:
       - {series: 'corosync_up{job="corosync", instance="z:1", cluster="east"}', values: 1x95}
@@ -171,7 +174,7 @@ tests:
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x1 -1700x20}
       - {series: 'corosync_nodes{job="corosync", instance="c:1", cluster="east"}', values: _ 3x20}
     alert_rule_test:
-      - {<<: *cluster, eval_time: 13m}
+      - {alertname: CorosyncClusterReset, eval_time: 13m}
 
   - name: two of three machines are reset, and the third half an hour later; Prometheus starts after that
     interval: 1m
@@ -196,7 +199,9 @@ tests:
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 3m
-        exp_samples: [{labels: '{alertname="CorosyncHostReset"}', value: 3}]
+        exp_samples:
+          - {labels: '{alertname="CorosyncClusterReset"}', value: 1}
+          - {labels: '{alertname="CorosyncHostReset"}', value: 3}
 
   - name: both machines are reset, and corosync does not start
     interval: 1m
@@ -216,7 +221,11 @@ tests:
       - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: _x1 2x9}
       - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: _x1 2x9}
     alert_rule_test:
-      - {<<: *cluster, eval_time: 3m}
+      - alertname: CorosyncClusterReset
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: corosync, cluster: east, booted: 1970-01-01 00:00:50 +0000 UTC}
+            exp_annotations: *most
 
   - name: machines of two clusters are reset
     interval: 1m
@@ -285,7 +294,11 @@ tests:
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x3 170x30}
       - {series: 'corosync_host_resets_in_a_row{job="corosync", instance="b:1", cluster="east"}', values: _x3 1x30}
     alert_rule_test:
-      - {<<: *cluster, eval_time: 13m}
+      - alertname: CorosyncClusterReset
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: corosync, cluster: east, booted: 1970-01-01 00:02:50 +0000 UTC}
+            exp_annotations: *most
       - alertname: CorosyncHostReset
         eval_time: 10m
         exp_alerts:
@@ -293,17 +306,78 @@ tests:
             exp_annotations:
               summary: A machine stopped without a shutdown, and has booted again.
               description: "a:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:01 +0000 UTC. Its watchdog reset it. It had lost quorum before. Read what it saw in /api/v1/report on its exporter."
+              runbook_url: http://a:1/runbook#corosynchostreset
           - exp_labels: {severity: warning, job: corosync, instance: "b:1", cluster: east, quorum: lost}
             exp_annotations:
               summary: A machine stopped without a shutdown, and has booted again.
               description: "b:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:02 +0000 UTC. It had lost quorum before. Read what it saw in /api/v1/report on its exporter."
+              runbook_url: http://b:1/runbook#corosynchostreset
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, quorum: lost, by: watchdog, resets: "2"}
             exp_annotations:
               summary: A machine stopped without a shutdown again, and may be in a fence loop.
               description: "a:1 ( of cluster east) has stopped without a shutdown 2 times in a row. The last time, its watchdog reset it. Keep it out of the cluster, and read /api/v1/report on its exporter."
+              runbook_url: http://a:1/runbook#corosynchostreset
     promql_expr_test:
       - expr: group by (instance, by, resets) (ALERTS{alertname="CorosyncHostReset", alertstate="firing"})
         eval_time: 20m
         exp_samples:
           - {labels: '{instance="a:1", resets="3"}', value: 1}
           - {labels: '{instance="b:1"}', value: 1}
+
+  - name: b is reset, then a, then all three, then c again
+    interval: 1m
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x6 stale _x2 1x4 stale _ 1x40}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: 3x6 stale _x2 3x4 stale _ 3x40}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0+60x57}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="held"}', values: _x10 400x4 stale _ 870x40}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x10 580x4 stale _ 1000x40}
+      - {series: 'corosync_host_resets_in_a_row{job="corosync", instance="a:1", cluster="east"}', values: _x10 1x4 stale _ 2x40}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1 stale _x2 1x10 stale _ 1x40}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: 3 stale _x2 3x10 stale _ 3x40}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0+60x57}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="held"}', values: _x4 30x10 stale _ 865x40}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x4 210x10 stale _ 1005x40}
+      - {series: 'corosync_host_resets_in_a_row{job="corosync", instance="b:1", cluster="east"}', values: _x4 1x10 stale _ 2x40}
+      - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: 1x14 stale _ 1x7 stale 1x31}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1", cluster="east"}', values: 3x14 stale _ 3x7 stale 3x31}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0+60x57}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="c:1", cluster="east", quorum="held"}', values: _x17 880x7 stale 1450x31}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x17 1010x7 stale 1550x31}
+      - {series: 'corosync_host_resets_in_a_row{job="corosync", instance="c:1", cluster="east"}', values: _x17 1x7 stale 2x31}
+    promql_expr_test:
+      - expr: group by (alertname, instance) (ALERTS{alertname=~"CorosyncHostReset|CorosyncClusterReset", alertstate="firing"})
+        eval_time: 14m
+        exp_samples:
+          - {labels: '{alertname="CorosyncHostReset", instance="a:1"}', value: 1}
+          - {labels: '{alertname="CorosyncHostReset", instance="b:1"}', value: 1}
+      - expr: group by (booted) (count_over_time(ALERTS{alertname="CorosyncClusterReset"}[50m]))
+        eval_time: 50m
+        exp_samples:
+          - {labels: '{booted="1970-01-01 00:16:50 +0000 UTC"}', value: 1}
+
+  - name: a and b are reset together, and c twenty minutes later
+    interval: 1m
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x3 1x90}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1", cluster="east"}', values: _x3 3x90}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0+60x120}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="held"}', values: _x3 60x90}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 170x90}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: _x3 1x90}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: _x3 3x90}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1", cluster="east"}', values: 0+60x120}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="b:1", cluster="east", quorum="held"}', values: _x3 62x90}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="b:1", cluster="east"}', values: _x3 175x90}
+      - {series: 'corosync_up{job="corosync", instance="c:1", cluster="east"}', values: _x23 1x90}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1", cluster="east"}', values: _x23 3x90}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="c:1", cluster="east"}', values: 0+60x120}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="c:1", cluster="east", quorum="held"}', values: _x23 1260x90}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="c:1", cluster="east"}', values: _x23 1370x90}
+    promql_expr_test:
+      - expr: group by (instance, resets) (count_over_time(ALERTS{alertname="CorosyncHostReset", alertstate="firing"}[90m]))
+        eval_time: 90m
+        exp_samples:
+          - {labels: '{instance="a:1"}', value: 1}
+          - {labels: '{instance="b:1"}', value: 1}
+          - {labels: '{instance="c:1", resets="1"}', value: 1}

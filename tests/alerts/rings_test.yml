@@ -6,7 +6,7 @@ rule_files:
 evaluation_interval: 15s
 group_eval_order:
   [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
 
 tests:
   - name: ring 1 is faulty from 2:00, and ring 0 was for half a minute
@@ -42,6 +42,7 @@ tests:
             exp_annotations:
               summary: A redundant ring is faulty, so the cluster depends on the other one.
               description: "Corosync has marked ring 1 of cluster east as faulty. Ping each node's address on that ring."
+              runbook_url: /consoles/corosync-runbook.html#corosyncringfaulty
     promql_expr_test:
       # No other rule takes the missing links for broken ones, or their number for 0.
       - expr: group by (alertname) (last_over_time(ALERTS[15m]))

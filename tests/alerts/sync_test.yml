@@ -6,7 +6,7 @@ rule_files:
 evaluation_interval: 15s
 group_eval_order:
   [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
 
 tests:
   - name: a sync is stuck until 10:00
@@ -24,6 +24,7 @@ tests:
             exp_annotations:
               summary: Corosync cannot finish a change of the membership. Its clients wait, and the reported quorum is out of date.
               description: "Cluster east has been changing its membership for two minutes. Nodes that wait: 1. Look for lost packets or a hanging quorum device in journalctl -u corosync."
+              runbook_url: /consoles/corosync-runbook.html#corosyncsyncstuck
       - {<<: *stuck, eval_time: 9m45s}
       - {alertname: CorosyncSyncStuck, eval_time: 11m30s}
       - {alertname: CorosyncSyncStuck, eval_time: 30m}

@@ -6,7 +6,7 @@ rule_files:
 evaluation_interval: 15s
 group_eval_order:
   [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
 
 tests:
   - name: a loses the token every five minutes, b but twice, and often while a ring forms
@@ -103,6 +103,7 @@ tests:
             exp_annotations:
               summary: Corosync got no CPU time for so long that the cluster nearly lost the node.
               description: "Corosync on a:1 of cluster east got no CPU time for 1.345s within the last 15 minutes. Look for a snapshot, a migration or swapping at that time."
+              runbook_url: http://a:1/runbook#corosyncschedulingpauses
 
   - name: a firewall; and one that was open again at once
     interval: 15s
@@ -120,6 +121,7 @@ tests:
             exp_annotations:
               summary: Corosync cannot form a membership and suspects a firewall or the network interface.
               description: "Corosync on a:1 of cluster east reports a broken network. Check that its firewall passes the UDP ports 5405 and up."
+              runbook_url: http://a:1/runbook#corosyncnetworkfault
 
   - name: one client is stuck, and another one catches up after a minute
     interval: 15s
@@ -137,3 +139,29 @@ tests:
               summary: A client does not read its messages, so corosync may run out of memory.
               description: "Corosync on a:1 of cluster east holds 9000 messages for pmxcfs. Find out why that process hangs, and watch corosync's memory."
               runbook_url: http://a:1/runbook#corosyncclientstuck
+
+  - name: a client freezes with messages of two services, and one on b pauses for 20 s while it starts
+    interval: 15s
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x40}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x40}
+      - {series: 'corosync_ipc_unread_seconds{job="corosync", instance="a:1", cluster="east", service="cpg"}', values: 0x4 9+15x30 0x5}
+      - {series: 'corosync_ipc_unread_seconds{job="corosync", instance="a:1", cluster="east", service="quorum"}', values: 0x10 5+15x24 0x5}
+      - {series: 'corosync_ipc_queued_messages{job="corosync", instance="a:1", cluster="east", process="pmxcfs"}', values: _x6 1000+1000x29 stale}
+      - {series: 'corosync_ipc_unread_seconds{job="corosync", instance="b:1", cluster="east", service="cpg"}', values: 0x4 5 20 0x34}
+    alert_rule_test:
+      - {alertname: CorosyncClientStuck, eval_time: 1m30s}
+      - alertname: CorosyncClientStuck
+        eval_time: 1m45s
+        exp_alerts:
+          - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, source: kernel}
+            exp_annotations:
+              summary: A client of corosync has stopped reading. A watchdog may reset the node.
+              description: "A client of corosync on a:1 of cluster east has read none of its messages for 39s. Stop no other node, and find out why that process hangs."
+              runbook_url: http://a:1/runbook#corosyncclientstuck
+      - {alertname: CorosyncClientStuck, eval_time: 10m}
+    promql_expr_test:
+      - expr: count(count_over_time(ALERTS{alertname="CorosyncClientStuck", alertstate="firing"}[10m]))
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{}', value: 1}

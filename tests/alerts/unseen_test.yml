@@ -6,7 +6,7 @@ rule_files:
 evaluation_interval: 15s
 group_eval_order:
   [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-nodes]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
 
 tests:
   - name: no exporter answers from 2:00 to 4:30
@@ -21,8 +21,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: corosync, cluster: east}
             exp_annotations:
-              summary: No exporter of the cluster reports a running corosync, and not all answer.
-              description: "No exporter of cluster east reports a running corosync, and some or all do not answer. Run corosync-quorumtool -s on a node: the network may have failed for corosync, too."
+              summary: Prometheus has lost sight of the cluster, and has seen no node with quorum since.
+              description: "Some or all exporters of cluster east stopped answering, and none reports quorum. Run corosync-quorumtool -s on a node: the network may have failed for corosync, too."
+              runbook_url: /consoles/corosync-runbook.html#corosyncexporterdown
 
   - name: no exporter answers for a minute
     interval: 15s

@@ -42,6 +42,9 @@ LOAD_SECONDS = 100
 CLUSTER_SECONDS = 10
 SCRAPE_SECONDS = 15 + 10
 EVALUATION_SECONDS = 15
+SLOW_EVALUATION_SECONDS = 60  # of the groups with an interval of their own
+_SLOW = {name for group in (EXAMPLES / 'corosync.alerts.rules.yml').read_text().split('  - name: ')
+         if '    interval: 1m' in group for name in re.findall(r'alert: (\w+)', group)}
 GROUP_SECONDS = {'critical': 2, 'warning': 60, 'info': 60}
 BUSY_SECONDS = 20  # for other load on the machine
 
@@ -97,6 +100,10 @@ class Watch:
     def _start_prometheus(self):
         self._prometheus = prometheus.Prometheus(self._tower.holder, self._tower.command, self._file)
 
+    def _restart_prometheus(self):
+        self._prometheus.stop()
+        self._start_prometheus()
+
     def _restart_with_a_label(self, name, cluster):
         self._prometheus.stop()
         self._labels = {'site': 'new'}
@@ -130,6 +137,7 @@ class Watch:
             cluster = WatchedCluster(self._tower, number, self._work / f'cluster-{number}',
                                      nodes=fault.nodes, links=fault.links, conf=fault.conf)
             cleanup.callback(cluster.down)
+            cluster.restart_prometheus = self._restart_prometheus
             cluster.up(fault.prepare)
             fault.history(cluster)
             self._set_targets(name, cluster.targets())
@@ -207,9 +215,9 @@ class Watch:
 def latest(alert, waits):
     """The latest time of an alert's notification, in seconds after the fault, if its rule waits for `waits`
     seconds."""
-    severity, _ = alert
-    return (waits + CLUSTER_SECONDS + SCRAPE_SECONDS + EVALUATION_SECONDS + GROUP_SECONDS[severity]
-            + BUSY_SECONDS)
+    severity, name = alert
+    evaluation = SLOW_EVALUATION_SECONDS if name in _SLOW else EVALUATION_SECONDS
+    return waits + CLUSTER_SECONDS + SCRAPE_SECONDS + evaluation + GROUP_SECONDS[severity] + BUSY_SECONDS
 
 
 class AlertCase(unittest.TestCase):
@@ -220,8 +228,8 @@ class AlertCase(unittest.TestCase):
 
         `changes` are those of Watch. A fault that restarts Prometheus gets its own, after the others.
         """
-        together = [fault for fault in faults if not fault.relabelled]
-        groups = [together, *([fault] for fault in faults if fault.relabelled)]
+        together = [fault for fault in faults if not fault.relabelled and not fault.restarts]
+        groups = [together, *([fault] for fault in faults if fault not in together)]
         return [found for group in groups if group for found in self._told(group, seconds, **changes)]
 
     def _told(self, faults, seconds, **changes):
@@ -250,9 +258,10 @@ def _complaints(fault, outcome, seconds):
                   if alert not in fault.maybe
                   and (alert not in said or not said[alert] <= time < latest(alert, said[alert]))]
     wrong += [f'not notified as resolved: {alert}' for alert in fault.over - outcome.over]
+    wrong += [f'notified as resolved: {alert}' for alert in fault.lasts & outcome.over]
     rings = collections.Counter((labels['severity'], labels['alertname']) for _, _, labels in outcome.bells)
     wrong += [f'notified {rings[alert]} times, not {fault.rings}: {alert}' for alert in fault.told
-              if alert[0] == 'critical' and rings[alert] not in (0, fault.rings)]
+              if (alert[0] == 'critical' or alert in fault.goals) and rings[alert] not in (0, fault.rings)]
     if wrong:
         wrong.insert(0, f'{fault.name}:')
         wrong += [f'    {time:.0f} s, {receiver}: {labels}'

@@ -10,18 +10,18 @@ FILE = pathlib.Path(__file__).resolve().parents[2] / 'docs' / 'alert-matrix.md'
 _HEAD = '''\
 # Which fault raises which alert
 
-The alerts that [the rules](../deploy/prometheus/README.md) raise for each fault, and the [seconds](alert-time.md) from the fault to the
-notification. Two times are the median and the longest of three runs. Without a notification, the time is that until the alert fires.
+The notifications for each fault, with the [seconds](alert-time.md) until each: once, or the median and the longest of three runs. The names lack
+their prefix `Corosync`. Other alerts may fire, but are inhibited or only `info`.
 
-The times come from real clusters in network namespaces, with the rules, routes and intervals as shipped. Unless a row says otherwise, a cluster has
-three nodes and corosync's default `token`, and Prometheus reaches it over a separate network.
+The times come from real clusters in network namespaces, with [the rules and routes as shipped](../deploy/prometheus/README.md). Unless a row says
+otherwise, a cluster has three nodes and the default `token`, and Prometheus reaches it over a separate network.
 
-| fault | critical: wakes somebody | warning: for today | info: no notification | fires, but is inhibited |
-| --- | --- | --- | --- | --- |
+| fault | critical | warning |
+| --- | --- | --- |
 '''
 
 _FOOT = '''
-`UPDATE_GOLDEN=1 tests/cluster/long_alerts.py` writes this page. The test fails if an alert is missing, or if another one fires.
+`UPDATE_GOLDEN=1 tests/cluster/long_alerts.py` measures and writes this page.
 '''
 
 
@@ -31,20 +31,20 @@ def page(faults, outcomes):
 
 
 def without_times(text):
-    return re.sub(r' \d+ s(?: \(\d+\))?(?=,| \|)', '', text)
+    return re.sub(r' \d+(?: \(\d+\))?(?=,| \|)', '', text)
 
 
 def _row(fault, outcomes):
     cells = [[_said(which, [outcome.told for outcome in outcomes])
               for which in fault.told if which[0] == severity]
-             for severity in ('critical', 'warning', 'info')]
-    cells.append([_said(which, [outcome.quiet for outcome in outcomes]) for which in fault.quiet])
+             for severity in ('critical', 'warning')]
     return f'| {" | ".join([fault.name, *map(", ".join, cells)])} |\n'
 
 
 def _said(which, outcomes):
     times = [times[which] for times in outcomes if which in times]
+    name = which[1].removeprefix('Corosync')
     if not times:
-        return which[1]
+        return name
     longest = f' ({max(times):.0f})' if len(times) > 1 else ''
-    return f'{which[1]} {statistics.median(times):.0f} s{longest}'
+    return f'{name} {statistics.median(times):.0f}{longest}'

@@ -8,6 +8,7 @@ or data is in danger, one notification for one cause, and none for planned work.
 
 import dataclasses
 import shutil
+import subprocess
 import time
 from collections.abc import Callable
 
@@ -29,6 +30,7 @@ REBOOT_SECONDS = 45
 WATCHDOG_SECONDS = 60
 BOOT_SECONDS = 90
 AGAIN_SECONDS = 120
+OFF_SECONDS = 1020
 LOOK_SECONDS = 30  # before the next node: two scrapes show that all is well again
 FLAPS = 6
 DELAY_SECONDS = 0.02
@@ -52,6 +54,9 @@ class Fault:
     history: Callable = lambda cluster: None  # runs before Prometheus scrapes them
     remembered: str = ''  # a metric that needs an hour of history in Prometheus
     relabelled: bool = False  # just before it, Prometheus restarts with a new label on the targets
+    restarts: bool = False  # it calls cluster.restart_prometheus()
+    lasts: frozenset = frozenset()  # {(severity, alert)} whose end must not be notified
+    watched: int = 0  # the least time for which to watch it, in s
 
 
 def critical(alert, seconds):
@@ -294,6 +299,27 @@ def _fail_the_switch_until_all_are_reset(cluster):
             step(node)
 
 
+def _fence_all_then_boot_1(cluster):
+    begin = time.monotonic()
+    _cut_all_off(cluster)
+    time.sleep(WATCHDOG_SECONDS)
+    for node in cluster.lab.nodes:
+        cluster.reset(node)
+    time.sleep(OFF_SECONDS / 2)
+    cluster.restart_prometheus()
+    time.sleep(begin + WATCHDOG_SECONDS + OFF_SECONDS - time.monotonic())
+    cluster.boot(1)
+
+
+def _start_3_with_an_older_version(cluster):
+    conf = cluster.lab.conf()
+    cluster.lab.stop(3)
+    cluster.lab.reload(conf.replace('config_version: 1', 'config_version: 2'), {3: conf})
+    for _ in range(FLAPS):
+        subprocess.run(cluster.lab.command(3, 'corosync', '-f'), capture_output=True, timeout=30)
+        cluster.wait_for(1, 'corosync_link_connected', 0, node_id='3', link='0')
+
+
 def _reset_3(cluster):
     cluster.reset(3)
     time.sleep(REBOOT_SECONDS)
@@ -336,15 +362,22 @@ NOTHING = Fault('no fault', _nothing)
 
 MAJORITY_LOST = Fault(
     'two of three machines lose power', _switch_off_2_and_3,
-    critical('CorosyncClusterQuorumLost', 5) | warning('CorosyncExporterDown', 300),
+    critical('CorosyncClusterQuorumLost', 5), quiet=warning('CorosyncExporterDown', 300),
     goals=critical('CorosyncClusterQuorumLost', 60))
 
 ALL_APART = Fault(
     'all nodes are cut off from each other', _cut_all_off,
     critical('CorosyncClusterQuorumLost', 5), goals=critical('CorosyncClusterQuorumLost', 45))
 
+ALL_FENCED = Fault(
+    f'all nodes lose quorum, are fenced, and stay off; Prometheus restarts; one boots after {OFF_SECONDS // 60} minutes',
+    _fence_all_then_boot_1,
+    critical('CorosyncClusterQuorumLost', 5) | warning('CorosyncHostReset', WATCHDOG_SECONDS + OFF_SECONDS + 60),
+    quiet=warning('CorosyncExporterDown', WATCHDOG_SECONDS + 300),
+    lasts=frozenset(critical('CorosyncClusterQuorumLost', 0)), prepare=_keep_records, restarts=True)
+
 FROZEN = Fault(
-    'corosync freezes on one of three nodes', _freeze_3,
+    'corosync freezes on one node', _freeze_3,
     critical('CorosyncHung', 35) | warning('CorosyncQuorumAtRisk', 120),
     quiet=warning('CorosyncMemberMissing', 180), goals=critical('CorosyncHung', 75))
 
@@ -372,6 +405,7 @@ ALL = [
     dataclasses.replace(ALL_APART, name='the same, just after a restart of Prometheus with a new label on the targets',
                         relabelled=True),
     MAJORITY_LOST,
+    ALL_FENCED,
     Fault(f'the switch of corosync and of the scrapes fails; all machines are reset after {WATCHDOG_SECONDS} s '
           f'and are back {BOOT_SECONDS} s later', _fail_the_switch_until_all_are_reset,
           critical('CorosyncExporterDown', 75) | critical('CorosyncClusterReset', WATCHDOG_SECONDS + BOOT_SECONDS),
@@ -383,10 +417,10 @@ ALL = [
           _reset_all_then_3_again,
           critical('CorosyncClusterReset', REBOOT_SECONDS) | warning('CorosyncHostReset', 2 * REBOOT_SECONDS + AGAIN_SECONDS),
           prepare=_keep_records),
-    Fault('one of three nodes is cut off', _cut_off_3,
+    Fault('one node is cut off', _cut_off_3,
           critical('CorosyncQuorumLost', 30) | warning('CorosyncQuorumAtRisk', 120),
           quiet=warning('CorosyncMemberMissing', 180), goals=critical('CorosyncQuorumLost', 75)),
-    Fault(f'one of three nodes is cut off, the others {ESCALATION_SECONDS} s later', _cut_off_3_then_all,
+    Fault(f'one node is cut off, the others {ESCALATION_SECONDS} s later', _cut_off_3_then_all,
           critical('CorosyncQuorumLost', 30)
           | critical('CorosyncClusterQuorumLost', ESCALATION_SECONDS + 5),
           goals=critical('CorosyncQuorumLost', 75)
@@ -414,13 +448,13 @@ ALL = [
     STUCK_SYNC,
     ENDLESS_SYNCS,
     QUORUM_LOST_BRIEFLY,
-    Fault('one of three machines loses power', _switch_off_3,
+    Fault('one machine loses power', _switch_off_3,
           warning('CorosyncMemberMissing', 180) | warning('CorosyncQuorumAtRisk', 120),
           quiet=warning('CorosyncExporterDown', 300)),
-    Fault('one of three machines is shut down', _shut_down_3,
+    Fault('one machine is shut down', _shut_down_3,
           warning('CorosyncMemberMissing', 180) | warning('CorosyncQuorumAtRisk', 120),
           quiet=warning('CorosyncExporterDown', 300)),
-    Fault(f'one of three machines is reset and is back {REBOOT_SECONDS} s later', _reset_3,
+    Fault(f'one machine is reset and is back {REBOOT_SECONDS} s later', _reset_3,
           warning('CorosyncHostReset', REBOOT_SECONDS + 60), prepare=_keep_records),
     ONE_OF_TWO_LINKS_CUT,
     Fault(f'one of two links of a node goes down and up {FLAPS} times', _flap_link_1_of_3,
@@ -433,16 +467,21 @@ ALL = [
           # knet takes minutes to notice if it encrypts, and looks every 30 s if it does not.
           conf={'totem': {'token': 3000, 'config_version': 1, 'knet_pmtud_interval': 1,
                           'crypto_cipher': 'none', 'crypto_hash': 'none'}}),
-    Fault('corosync is killed on one of three nodes', _kill_3,
+    Fault('corosync is killed on one node', _kill_3,
           warning('CorosyncDown', 120) | warning('CorosyncQuorumAtRisk', 120),
           quiet=warning('CorosyncMemberMissing', 180)),
-    Fault('corosync is restarted on one of three nodes', _restart_3,
+    Fault('corosync is restarted on one node', _restart_3,
           info('CorosyncQuorumLostBriefly', 0)),
+    Fault(f'a node with an older config_version starts {FLAPS} times, and exits', _start_3_with_an_older_version,
+          warning('CorosyncMembershipFlapping', 0),
+          # It runs for a moment each time. Whether a scrape sees that decides when these come, and which inhibits which.
+          maybe=frozenset(warning('CorosyncDown', 0) | warning('CorosyncQuorumAtRisk', 0)
+                          | warning('CorosyncMemberMissing', 0) | warning('CorosyncTokenLosses', 0))),
     Fault('corosync is killed on both nodes of a cluster that once had four', _kill_1_and_2,
           critical('CorosyncClusterQuorumLost', 15) | warning('CorosyncDown', 120),
           nodes=4, history=_shrink_to_two, goals=critical('CorosyncClusterQuorumLost', 75)),
     Fault('a client of corosync stops reading while another one sends', _stop_a_client_of_1,
-          warning('CorosyncClientStuck', 120)),
+          warning('CorosyncClientStuck', 30), goals=warning('CorosyncClientStuck', 120), watched=300),
     Fault('the exporter is killed on a node', _kill_exporter_3,
           warning('CorosyncExporterDown', 300)),
     Fault('corosync refuses the exporter of a node', _restart_exporter_3_as_nobody,
@@ -456,7 +495,7 @@ ALL = [
           nodes=2, conf={'device': qdevice.CONF}, prepare=_install_a_quorum_device),
     Fault('two nodes are given a quorum device whose daemon is never started', _configure_a_quorum_device,
           warning('CorosyncQuorumAtRisk', 120) | warning('CorosyncQdeviceNotVoting', 300), nodes=2),
-    Fault('one of three nodes expects a vote too many (corosync-quorumtool -e 4)',
+    Fault('one node expects a vote too many (corosync-quorumtool -e 4)',
           _expect_4_votes, warning('CorosyncQuorumAtRisk', 120)),
     Fault('two of three nodes cannot apply a new corosync.conf', _reload_a_mistake_on_2_and_3,
           warning('CorosyncReloadFailed', 300)),

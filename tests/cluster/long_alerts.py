@@ -32,7 +32,7 @@ QUICKLY = dataclasses.replace(
 
 def _seconds(fault):
     least = LEAST_SECONDS if fault in faults.ALL else 0
-    return max([least, *[latest(alert, waits) for alert, waits in (fault.told | fault.quiet).items()]])
+    return max([least, fault.watched, *[latest(alert, waits) for alert, waits in (fault.told | fault.quiet).items()]])
 
 
 def _again(fault):

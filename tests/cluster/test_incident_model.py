@@ -1,0 +1,93 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""The model of tests/incidents must show what real exporters show: the same steps happen to both."""
+
+import pathlib
+import sys
+import time
+
+import case
+import resets
+from exposition import Page
+from test_record import RecordCase
+from waiting import wait_until
+
+sys.path.append(str(pathlib.Path(__file__).parents[1] / 'incidents'))
+import cluster as model
+
+# These count the rings on the way, of which the model knows only the last, or are a checksum.
+ONLY_PRESENT = ('_total', '_checksum')
+# The lab notices a failure sooner than the model, and the record of a calm node has an entry once a minute.
+SECONDS = model.FAILURE_SECONDS + 5
+LAST_ENTRY = 'corosync_host_last_reset_timestamp_seconds'
+
+
+class ModelTest(RecordCase):
+    def test_the_pages_agree_after_each_step(self):
+        self.machines = {1: self.machine, 2: self.make_machine(2), 3: self.make_machine(3)}
+        self.exporters = {node: self.start_connected(self.machines[node], node) for node in self.lab.nodes}
+        self.model = model.Cluster('lab', {node: f'node{node}' for node in self.lab.nodes})
+        self.began = time.time()
+        self.families = set()
+        self.step('cut', 3)
+        self.step('heal', 3)
+        self.step('kill', 3)
+        self.step('kill', 2)
+        time.sleep(model.DUE_AFTER_END + model.FAILURE_SECONDS)  # it was needed, so its quorum becomes overdue
+        self.step('start_exporter', 3)
+        self.step('reset', 1)
+        self.step('start_exporter', 1)
+        self.step('start', 1)
+        self.step('start', 2)
+
+    def step(self, action, node):
+        self.advance()
+        getattr(self.model, action)(node)
+        if action == 'reset':
+            self.machines[node].reset(self.exporters.pop(node))
+        elif action == 'start_exporter':
+            if node in self.exporters:
+                self.exporters[node].stop()
+            self.exporters[node] = self.start(self.machines[node], node)
+        else:
+            getattr(self.lab, action)(node)
+        time.sleep(model.FAILURE_SECONDS + 1 if action in ('cut', 'kill', 'reset') else model.JOIN_SECONDS + 1)
+        try:
+            wait_until(lambda: not self.differences(), case.RETURN_SECONDS, f'the pages agree after {action} {node}')
+        finally:
+            self.assertEqual(self.differences(), [], f'after {action} {node}')
+
+    def advance(self):
+        self.model.advance(int(time.time() - self.began))
+
+    def differences(self):
+        self.advance()
+        found = []
+        for node, exporter in self.exporters.items():
+            real, modelled = exporter.page().values, _parsed(self.model.page(node))
+            self.families |= {family for family, _ in modelled}
+            for key in sorted(key for key in real.keys() | modelled.keys() if key[0] in self.families):
+                if not self.agree(key[0], real.get(key), modelled.get(key)):
+                    found.append((node, *key, real.get(key), modelled.get(key)))
+        return found
+
+    def agree(self, family, real, modelled):
+        if real is None or modelled is None or family.endswith(ONLY_PRESENT):
+            is_other_source = family.endswith('source_age_seconds') and modelled is None  # the model has only one
+            return (real is None) == (modelled is None) or is_other_source
+        if family.endswith(('_timestamp_seconds', '_time_seconds')):
+            return abs(real - self.began - modelled) <= (model.CALM_SAMPLE_SECONDS if family == LAST_ENTRY else SECONDS)
+        return abs(real - modelled) <= SECONDS if family.endswith('_seconds') else real == modelled
+
+
+def _parsed(page):
+    values = {}
+    for series, value in page.items():
+        family = series.partition('{')[0]
+        kind = 'counter' if family.endswith('_total') else 'gauge'
+        values |= dict.fromkeys(Page(f'# HELP {family} -\n# TYPE {family} {kind}\n{series} 0\n').values, value)
+    return values
+
+
+if __name__ == '__main__':
+    case.main(*resets.TOOLS)

@@ -1,0 +1,37 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The dashboards need no recording rules, so they find a split brain by a query of their own."""
+
+import json
+import pathlib
+
+import evaluation
+from judge import SPLIT
+
+FILE = pathlib.Path(__file__).resolve().parents[2] / 'dashboards' / 'corosync-fleet.json'
+
+
+def splits(watch, incidents):
+    """{time: names of the clusters that are shown as split}, at each evaluation, and at scrapes that miss a node."""
+    query, *_ = (target['expr'] for panel in json.loads(FILE.read_text())['panels']
+                 for target in panel.get('targets', []) if 'corosync_node_missing_seconds' in target['expr'])
+    series = {name: samples for incident in incidents for name, samples in incident.series().items()
+              if name.partition('{')[0] in query}
+    times = sorted({time for name, samples in series.items() if 'missing' in name for time in samples
+                    if watch.interval > 15 or time % 5 == 0} | set(watch.evaluations()))
+    shown = evaluation.answers(query.replace('$job', 'corosync').replace('$cluster', '.*'), watch, series, times)
+    return {time: {labels['cluster'] for labels in found} for time, found in shown.items()}
+
+
+def disagreements(judge, shown):
+    """The dashboards show the present, and the alert remembers a little."""
+    times = [time for time, names in shown.items() if judge.incident.name in names]
+    alerts = judge.named(SPLIT)
+    ahead = judge.interval + len(judge.incident.watch.pause)
+    for time in times:
+        if not any(alert.start - ahead <= time < alert.end for alert in alerts):
+            yield f'only the dashboard shows a split at {time}'
+            break
+    for alert in alerts:
+        is_long = any(span.end - span.start > 16 + 2 * judge.interval for span in judge.splits)
+        if is_long and not any(alert.start - 2 * judge.interval <= time < alert.end for time in times):
+            yield f'the dashboard does not show {alert}'

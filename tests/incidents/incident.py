@@ -1,0 +1,146 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Seeded incidents: a story happens to a cluster, and a Prometheus scrapes it."""
+
+import collections
+import dataclasses
+import random
+
+import stories
+from cluster import FAILURE_SECONDS, Cluster
+
+FIRST_STEP = 300  # Prometheus has watched the cluster for this long
+SHAPES = [(3, 'majority'), (3, 'majority'), (3, 'majority'), (5, 'majority'), (2, 'two_node'), (2, 'device')]
+STALE = 'stale'
+
+
+@dataclasses.dataclass(frozen=True)
+class Watch:
+    """One Prometheus. It evaluates at each multiple of `interval`, and does not run in the range `pause`."""
+
+    interval: int
+    end: int
+    pause: range
+
+    def evaluations(self):
+        return [time for time in range(0, self.end + 1, self.interval) if time not in self.pause]
+
+
+@dataclasses.dataclass(frozen=True)
+class Second:
+    """The ids of the nodes in each state."""
+
+    quorate: frozenset
+    running: frozenset
+    watched: frozenset  # the exporter runs
+    is_split: bool
+
+
+class Incident:
+    """`name` is the cluster's name. `twins` are the clusters that share it, including this one."""
+
+    def __init__(self, dice, watch, number, story, cluster, is_labelled):
+        self.watch, self.number, self.story, self.cluster = watch, number, story, cluster
+        self.name, self.twins = cluster.name, [self]
+        self.instances = {f'{number}-{id}:10056': id for id in cluster.nodes}
+        self.steps = _timed(story(dice, list(cluster.nodes)), FIRST_STEP + dice.randrange(300))
+        self.truth = []  # a Second for each one
+        self._samples = collections.defaultdict(dict)
+        self.lost = []  # the times of scrapes that failed although the exporter ran
+        self._labels = f'job="corosync",cluster="{self.name}"' if is_labelled else 'job="corosync"'
+        self._phases = {instance: dice.randrange(watch.interval) for instance in self.instances}
+        self._losses = self._losses_of(dice) if dice.random() < 0.4 else set()
+        self._play()
+
+    def __str__(self):
+        cluster = self.cluster
+        steps = ', '.join(f'{time} {action} {id}' for time, steps in self.steps.items() for action, id in steps)
+        return (f'{self.story.__name__}, {len(cluster.nodes)} nodes, {cluster.votes}, {len(self.twins)} of that name\n'
+                f'    steps: {steps}\n    scrapes: {self._phases}, lost at {self.lost}')
+
+    def series(self):
+        """{series with the labels of its target: {time: value or STALE}}"""
+        return {f'{name}{{{self._labels},instance="{instance}",{labels}}}': samples
+                for (instance, series), samples in self._samples.items()
+                for name, _, labels in [series.rstrip('}').partition('{')]}
+
+    def _losses_of(self, dice):
+        """{(instance, number of the scrape)}: single scrapes of one node or of all, at least four scrapes apart."""
+        losses, scrape = set(), dice.randrange(4, 30)
+        while scrape * self.watch.interval < self.watch.end:
+            instances = list(self.instances) if dice.random() < 0.3 else [dice.choice(list(self.instances))]
+            start = dice.randrange(self.watch.interval)
+            losses |= {(instance, scrape + (self._phases[instance] < start)) for instance in instances}
+            scrape += dice.randrange(5, 20)
+        return losses
+
+    def _play(self):
+        last_scraped = collections.defaultdict(set)
+        busy = {time + seconds for time in self.steps for seconds in range(FAILURE_SECONDS + 2)}
+        for now in range(self.watch.end + 1):
+            self.cluster.advance(now)
+            for action, id in self.steps.get(now, []):
+                getattr(self.cluster, action)(id)
+            self.truth.append(self._second() if now == 0 or now in busy else self.truth[-1])
+            if now in self.watch.pause:
+                last_scraped.clear()  # a new process cannot mark the series of the old one as stale
+                continue
+            for instance, phase in self._phases.items():
+                if now % self.watch.interval == phase:
+                    last_scraped[instance] = self._scrape(instance, now, last_scraped[instance])
+
+    def _second(self):
+        nodes = self.cluster.nodes.values()
+        return Second(
+            frozenset(node.id for node in nodes if node.quorate), frozenset(node.id for node in nodes if node.ring),
+            frozenset(node.id for node in nodes if node.exporter),
+            any(one.quorate and other.quorate and not one.ring & other.ring for one in nodes for other in nodes))
+
+    def _scrape(self, instance, now, before):
+        id = self.instances[instance]
+        runs = self.cluster.nodes[id].exporter is not None
+        is_lost = runs and (instance, now // self.watch.interval) in self._losses
+        self.lost += [now] * is_lost
+        page = self.cluster.page(id) | {'up': 1} if runs and not is_lost else {'up': 0}
+        for series, value in (dict.fromkeys(before, STALE) | page).items():
+            self._samples[instance, series][now] = value
+        return set(page)
+
+
+def _timed(story, now):
+    steps = collections.defaultdict(list)
+    for step in story:
+        if isinstance(step, int):
+            now += step
+        else:
+            steps[now].append(step)
+    return dict(steps)
+
+
+def batch(seed, size, only=None):
+    """A Watch and about `size` incidents. Seeds take turns: each interval, with and without a restart.
+
+    `only` is the name of a story for all of them.
+    """
+    dice = random.Random(seed)
+    interval = (15, 60)[seed % 2]
+    stop = dice.randrange(FIRST_STEP + 60, 1000)
+    pause = range(stop, stop + dice.randint(10, 100) * (seed // 2 % 2))
+    watch = Watch(interval, 2700 if interval == 15 else 7200, pause)  # only the slow one sees reset alerts end
+    incidents = []
+    while len(incidents) < size:
+        nodes, votes = (2, 'two_node') if only == 'split_for_two_minutes' else dice.choice(SHAPES)
+        name, twins = f'cluster{len(incidents)}', []
+        has_twin = dice.random() < 0.15
+        for twin in range(1 + has_twin):
+            number = len(incidents) + twin
+            if twin and dice.random() < 0.5:
+                nodes, votes = dice.choice(SHAPES)
+            first, prefix = dice.choice([(1, 'node'), (1, 'other'), (11, 'other')]) if twin else (1, 'node')
+            cluster = Cluster(name, {id: f'{prefix}{id}' for id in range(first, first + nodes)}, votes, 1000 + number)
+            story = dice.choice(stories.FAULTS + stories.PLANNED + stories.SPLITS * 4 * (votes == 'two_node'))
+            story = getattr(stories, only) if only else story
+            twins.append(Incident(dice, watch, number, story, cluster, not has_twin and dice.random() < 0.5))
+        for incident in twins:
+            incident.twins = twins
+        incidents += twins
+    return watch, incidents
