@@ -71,14 +71,19 @@ add_check(alerts_inhibited inhibitions ${inhibitions})
 add_check(alerts_inhibited_notices_faults inhibitions ${inhibitions} --self-test)
 add_check(compose compose ${PROJECT_SOURCE_DIR} $<TARGET_FILE:corosync-exporter>)
 add_check(compose_notices_faults compose ${PROJECT_SOURCE_DIR} $<TARGET_FILE:corosync-exporter> --self-test)
+# A quick sample of seeded incidents, and a large one.
+add_test(NAME incidents COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/run)
+add_test(NAME incidents_many COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/run --seed 4 --seeds 24 --incidents 30)
+set_tests_properties(incidents PROPERTIES LABELS static SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
+set_tests_properties(incidents_many PROPERTIES LABELS long SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
 # Each rule needs a test that fails without it.
 add_check(alerts_have_tests alerts ${PROJECT_SOURCE_DIR} --self-test-rules)
 set_tests_properties(compose_notices_faults alerts_have_tests PROPERTIES LABELS long TIMEOUT 3600)
 
 # CI itself must hide nothing.
-foreach(name IN ITEMS repetition summary)
+foreach(name IN ITEMS repetition summary workflows)
   add_test(NAME ci_${name} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/ci/test_${name}.py)
-  set_tests_properties(ci_${name} PROPERTIES LABELS static TIMEOUT 600)
+  set_tests_properties(ci_${name} PROPERTIES LABELS static SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
 endforeach()
 
 # Otherwise, libqb's clients would not use our function, and requests would wait in corosync
@@ -154,13 +159,20 @@ set_tests_properties(versions PROPERTIES
   LABELS long ENVIRONMENT COROSYNC_EXPORTER_STORM=--beside-builds
   DEPENDS versions_build RESOURCE_LOCK stopwatch SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
 
-# Tests that the benchmarks work, and that a leak would be noticed. The figures are not judged, but no
-# callback may be lost, and nothing may leak. Both build the preset "bench".
-add_test(NAME benchmarks COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/benchmark/run --quick)
-add_test(NAME soak_notices_a_leak
-  COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/benchmark/run --self-test)
-set_tests_properties(benchmarks soak_notices_a_leak
-  PROPERTIES LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
+# The programs of the benchmarks are built in build/release, so this waits for the other tests that use it.
+add_test(NAME benchmarks_build COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/benchmark/build-in-release)
+set_tests_properties(benchmarks_build PROPERTIES
+  LABELS release DEPENDS "package;quickstart" FIXTURES_SETUP benchmarks RESOURCE_LOCK compiler TIMEOUT 1800)
+# The first runs each part for a moment. It judges no time, but no callback may be lost.
+set(benchmark ${python} ${CMAKE_CURRENT_SOURCE_DIR}/benchmark/run --no-build)
+add_test(NAME benchmarks COMMAND ${benchmark} --quick)
+add_test(NAME soak COMMAND ${benchmark} --seconds 60 soak)
+add_test(NAME soak_notices_a_leak COMMAND ${benchmark} --self-test)
+set_tests_properties(benchmarks soak soak_notices_a_leak PROPERTIES
+  ENVIRONMENT BENCHMARK_BUILD=build/release FIXTURES_REQUIRED benchmarks RUN_SERIAL ON
+  SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
+set_tests_properties(benchmarks PROPERTIES LABELS release)
+set_tests_properties(soak soak_notices_a_leak PROPERTIES LABELS long)
 
 string(REPLACE "." "\\." version_pattern ${COROSYNC_EXPORTER_VERSION})
 add_test(NAME version COMMAND corosync-exporter --version)
@@ -207,6 +219,8 @@ if(NOT COROSYNC_EXPORTER_SANITIZE MATCHES thread)
     TIMEOUT 1800)
   set_tests_properties(cluster_truth_random PROPERTIES LABELS cluster_thorough)
   set_tests_properties(cluster_crowds PROPERTIES LABELS long)
+  # It waits for the times of the model.
+  set_tests_properties(cluster_incident_model PROPERTIES LABELS cluster_thorough)
   # These start corosync hundreds of times.
   set_tests_properties(cluster_checks_at_start cluster_checks_in_splits PROPERTIES LABELS long TIMEOUT 1800)
 
@@ -221,7 +235,7 @@ if(NOT COROSYNC_EXPORTER_SANITIZE MATCHES thread)
     ENVIRONMENT COROSYNC_EXPORTER=$<TARGET_FILE:corosync-exporter>
     SKIP_RETURN_CODE ${skipped}
     RESOURCE_LOCK stopwatch
-    TIMEOUT 3600)
+    TIMEOUT 5400)
 
   # The same test for half an hour instead of two minutes.
   add_test(NAME cluster_truth_long

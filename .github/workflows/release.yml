@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# Publishes a tag. HACKING.md has the steps of the owner.
+# Publishes a tag if its tests pass. HACKING.md has the steps of the owner.
 name: Release
 
 on:
@@ -11,6 +11,10 @@ permissions: {}
 concurrency: release
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+    permissions: {contents: read}
+
   addresses:
     runs-on: ubuntu-24.04
     permissions: {contents: read, pages: read}
@@ -53,7 +57,7 @@ jobs:
         with: {name: files, path: files, if-no-files-found: error}
 
   files:
-    needs: [addresses, build]
+    needs: [addresses, build, test]
     runs-on: ubuntu-24.04
     permissions: {contents: write}
     steps:

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-# The two commands at the top of the README, on a fresh Debian.
+# .ci/run on a fresh Debian. release.yml calls this for its tag.
 name: Test
 
 on:
   push:
     branches: ['**']
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
@@ -13,13 +14,19 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     container:
       image: debian:12
       options: --privileged --init --shm-size=4g # real clusters, in network namespaces
+    env:
+      LANG: C.UTF-8
     steps:
-      - run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates git
+      # .ci/run installs the rest. The workspace belongs to another user than the container's.
+      - run: |
+          apt-get update && apt-get install --yes --no-install-recommends ca-certificates git python3
+          git config --system safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with: {persist-credentials: false}
-      - run: deploy/quickstart --check
-      - run: tests/run
+        with: {persist-credentials: false, fetch-depth: 0} # a test compares the version with the tags
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with: {init-shell: none, generate-run-shell: false} # for actionlint
+      - run: .ci/run

@@ -30,12 +30,13 @@
         reboot_timeout: 3600  # until Pacemaker has stopped or moved all services
 
     - name: Wait until all nodes are members again
-      ansible.builtin.uri:
-        url: "{{ exporter }}/api/v1/status"
+      # The module uri of ansible-core 2.14 fails for HTTPS with Python 3.12 and newer.
+      ansible.builtin.command: curl -fsS --max-time 30 {{ exporter | quote }}/api/v1/status  # noqa: command-instead-of-module
       register: cluster
       until: >-
-        cluster.status == 200 and cluster.json.verdict == 'quorate'
-        and cluster.json.nodes | rejectattr('member') | list | length == 0
+        cluster.rc == 0 and (cluster.stdout | from_json).verdict == 'quorate'
+        and (cluster.stdout | from_json).nodes | rejectattr('member') | list | length == 0
+      changed_when: false
       retries: 60
       delay: 10
 

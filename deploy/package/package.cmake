@@ -99,7 +99,17 @@ add_custom_command(
   DEPENDS ${PROJECT_SOURCE_DIR}/deploy/prometheus/configure ${rule_sources}
   VERBATIM)
 
-add_custom_target(package_files ALL DEPENDS ${generated}/README.md ${rules}
+set(console ${generated}/corosync-runbook.html)
+set(console_sources deploy/package/runbook-console docs/runbook.md docs/checks.md
+  exporter/status/runbook.cmake exporter/status/runbook.html exporter/status/common.css)
+list(TRANSFORM console_sources PREPEND ${PROJECT_SOURCE_DIR}/)
+add_custom_command(
+  OUTPUT ${console}
+  COMMAND ${CMAKE_CURRENT_LIST_DIR}/runbook-console ${COROSYNC_EXPORTER_VERSION} ${console}
+  DEPENDS ${console_sources}
+  VERBATIM)
+
+add_custom_target(package_files ALL DEPENDS ${generated}/README.md ${rules} ${console}
   ${generated}/corosync-exporter.8.gz ${generated}/changelog.gz ${generated}/CHANGELOG.md.gz)
 
 # ---- Where it goes ------------------------------------------------------------------------------
@@ -118,6 +128,7 @@ install(FILES deploy/status.schema.json DESTINATION ${data})
 install(DIRECTORY deploy/prometheus/ DESTINATION ${data}/prometheus PATTERN README.md EXCLUDE
   PATTERN configure EXCLUDE PATTERN operator EXCLUDE PATTERN corosync.*.rules.yml EXCLUDE)
 install(FILES ${rules} DESTINATION ${data}/prometheus)
+install(FILES ${console} DESTINATION ${data}/prometheus/templates) # elsewhere, lintian takes it for a document
 install(PROGRAMS deploy/prometheus/configure deploy/prometheus/operator DESTINATION ${data}/prometheus)
 install(FILES dashboards/corosync-cluster.json dashboards/corosync-fleet.json DESTINATION ${data}/dashboards)
 install(FILES ${generated}/corosync-exporter.8.gz DESTINATION share/man/man8)

@@ -28,6 +28,7 @@ from signed_site import Keyring, Site, run
 from waiting import wait_until
 
 CONFIG = '/etc/prometheus/prometheus.yml'
+WEB_CONFIG = '/etc/corosync-exporter.yml'
 OWN_LINE = '# {{ not a template }}\n'
 
 
@@ -46,16 +47,22 @@ class PlaybookTest(unittest.TestCase):
             + f'[prometheus]\nmonitor ansible_host={ADDRESSES["monitor"]}\n[all:vars]\nansible_user=root\n'
             f'ansible_pipelining=true\nansible_ssh_private_key_file={cls.network.key}\n'
             f'ansible_ssh_common_args="-o StrictHostKeyChecking=accept-new -o UserKnownHostsFile={cls.work}/hosts"\n')
-        cls.monitor.path(CONFIG).write_text(cls.monitor.path(CONFIG).read_text() + OWN_LINE)
+        cls.monitor.path(CONFIG).write_text(
+            cls.monitor.path(CONFIG).read_text().replace('rule_files:', 'rule_files: []') + OWN_LINE, newline='\r\n')
         cls.monitor.run('sh', '-c', f'chgrp prometheus {CONFIG} && chmod 640 {CONFIG}')
         cls.corosyncs = cls.pids('corosync')
 
         keyring = Keyring()
         cls.addClassCleanup(keyring.close)
         key = keyring.new_key('owner')
+        cls.authority = Authority(cls.work / 'authority')
         with namespaces.network_of(cls.monitor.pid):
-            cls.site = Site(cls.work / 'site', keyring, key, ADDRESSES['monitor'])
+            cls.site = Site(cls.work / 'site', keyring, key, ADDRESSES['monitor'], 'monitor',
+                            cls.authority.issue('site', names=['monitor']))
         cls.addClassCleanup(cls.site.close)
+        for name in NODES:
+            shutil.copy(cls.authority.certificate, cls.machines[name].path('/usr/local/share/ca-certificates'))
+            cls.machines[name].run('update-ca-certificates')
 
     def tearDown(self):
         self.assertEqual(self.pids('corosync'), self.corosyncs, 'corosync must never be restarted')
@@ -72,18 +79,27 @@ class PlaybookTest(unittest.TestCase):
         return Run(self.inventory, *arguments, prefix=self.network.prefix,
                    **{'corosync_exporter_package': str(self.package)} | variables)
 
-    def assert_changes(self, hosts, *arguments, **variables):
-        before = self.files(), self.pids(SERVICE)
+    def starts(self):
+        """How often systemd has tried to start the exporter on each node."""
+        return {name: self.machines[name].read('journalctl', '--output=cat', f'UNIT={SERVICE}').count('Starting ')
+                for name in NODES}
+
+    def assert_changes(self, hosts, *arguments, restarts=True, **variables):
+        """The exporter starts once on each node that changes."""
+        before, starts = (self.files(), self.pids(SERVICE)), self.starts()
         done = self.run_playbook(*arguments, **variables)
         self.assertFalse(done.has_failed, done.output)
         self.assertEqual(done.changed, set(hosts), done.output)
         if not hosts or '--check' in arguments:
             self.assertEqual((self.files(), self.pids(SERVICE)), before)
+        else:
+            self.assertEqual(self.starts(), {name: starts[name] + (restarts and name in hosts) for name in NODES})
+        return done.output
 
     def assert_changes_once(self, hosts, *arguments, **variables):
         self.assert_changes(hosts, '--check', '--diff', *arguments, **variables)
         self.assert_changes(hosts, *arguments, **variables)
-        self.assert_changes([], *arguments, **variables)
+        return self.assert_changes([], *arguments, **variables)
 
     def assert_stops(self, reason, *arguments, **variables):
         before = self.files()
@@ -103,25 +119,70 @@ class PlaybookTest(unittest.TestCase):
 
     def test_1_mistakes_stop_it_before_any_change(self):
         self.assert_stops('corosync_exporter_package=/none.deb', corosync_exporter_package='/none.deb')
-        self.assert_stops('404', corosync_exporter_repository=self.site.url)
+        self.assert_stops('corosync-exporter.sources: HTTP Error 404', corosync_exporter_repository=self.site.url)
         self.assert_stops('--runbook-url needs an address', corosync_prometheus_runbook_url='wiki')
+        self.assert_stops("--keep-label needs.*not 'a b'", corosync_prometheus_keep_labels=['env', 'a b'])
         self.assert_stops('field shceme not found', corosync_prometheus_scrape_options={'shceme': 'https'})
-        self.assert_stops('another job node.*Add these lines.*scrape_interval: 15s', corosync_prometheus_job='node')
-        self.machines['node2'].path(DEFAULTS).write_text('ARGS="--web.config.file=/etc/own.yml"\n')
-        self.assert_stops('would remove: --web.config.file=/etc/own.yml')
-        self.machines['node2'].path(DEFAULTS).unlink()
+        self.assert_stops('line [0-9]+ has a job node for other exporters', corosync_prometheus_job='node')
+        self.machines['node2'].path(DEFAULTS).write_text('ARGS="--web.config.file=/etc/own.yml \\\n --log.level warn"')
+        self.addCleanup(self.machines['node2'].path(DEFAULTS).unlink)
+        self.assert_stops('would remove: --web.config.file=/etc/own.yml --log.level=warn.*corosync_exporter_flags.*'
+                          'corosync_exporter_tls_server_config')
 
-    def test_2_from_nothing_to_an_alert(self):
-        lines = self.monitor.path(CONFIG).read_text().splitlines()
-        self.assert_changes_once(self.machines)
-        new_lines = self.monitor.path(CONFIG).read_text().splitlines()
+    def links(self):
+        return [rule['annotations'].get('runbook_url', '') for group in self.network.prometheus('rules')['groups']
+                for rule in group['rules'] if rule['type'] == 'alerting']
+
+    def test_2_from_nothing_to_an_alert_and_its_runbook(self):
+        lines = self.monitor.path(CONFIG).read_bytes().replace(b'rule_files: []', b'rule_files:').splitlines(True)
+        output = self.assert_changes_once(
+            self.machines, corosync_prometheus_keep_labels=['env', 'dc'], corosync_prometheus_scrape_options={
+                'relabel_configs': [{'target_label': name, 'replacement': f'my-{name}'} for name in ('env', 'dc')]})
+        new_lines = self.monitor.path(CONFIG).read_bytes().splitlines(True)
         self.assertEqual([line for line in new_lines if line in lines], lines)
+        self.assertEqual({line[-2:] for line in new_lines}, {b'\r\n'})
         self.assertEqual(self.monitor.read('stat', '--format=%G %a', CONFIG), 'prometheus 640')
         self.wait_for_targets('corosync', 'http', 10056)
-        self.network.cut('node1')
-        self.addCleanup(self.network.heal, 'node1')
-        wait_until(lambda: any((alert['labels']['alertname'], alert['state']) == ('CorosyncQuorumLost', 'firing')
-                               for alert in self.network.prometheus('alerts')['alerts']), 180, 'the alert fires')
+        for name in ('node1', 'node2'):
+            self.network.cut(name)
+            self.addCleanup(self.network.heal, name)
+        alert = wait_until(lambda: next((alert for alert in self.network.prometheus('alerts')['alerts'] if (
+            alert['labels']['alertname'], alert['state']) == ('CorosyncClusterQuorumLost', 'firing')), None),
+            180, 'the alert fires')
+        self.assertEqual([alert['labels'].get(name) for name in ('env', 'dc')], ['my-env', 'my-dc'])
+
+        address, anchor = alert['annotations']['runbook_url'].split('#')
+        self.assertRegex(address, r'^http://[^/]+:9090/consoles/corosync-runbook.html$')
+        self.assertIn(f'The alerts link to {address}.', output)
+        page = self.monitor.read('curl', '--fail', '--silent', '--connect-to', '::localhost:', address)
+        self.assertIn(f'<h2 id="{anchor}">CorosyncClusterQuorumLost', page)
+        self.assertLessEqual({link.partition('corosync-runbook.html#')[2] for link in self.links()},
+                             set(re.findall(r'<h2 id="(\w+)">', page)))
+        # The text and the version are those of the installed exporter.
+        own = self.monitor.read('curl', '--fail', '--silent', 'node1:10056/runbook')
+        self.assertEqual(page[page.index('<main>'):], own[own.index('<main>'):])
+
+    def test_2a_if_prometheus_does_not_serve_the_runbook_alerts_link_to_their_exporter(self):
+        self.monitor.run('sh', '-c', 'echo ARGS=--web.console.templates=/none >>/etc/default/prometheus')
+        self.addCleanup(self.monitor.run, 'sh', '-c',
+                        "sed -i '$d' /etc/default/prometheus && systemctl restart prometheus")
+        self.monitor.run('systemctl', 'restart', 'prometheus')
+        self.assertIn('does not show the runbook', self.assert_changes(['monitor'], '--limit=monitor'))
+        wait_until(lambda: 'http://{{ $labels.instance }}/runbook#corosyncdown' in self.links(), 60, 'the new links')
+
+    def test_2b_what_was_set_up_by_hand_stays_and_nothing_restarts(self):
+        self.addCleanup(self.monitor.path(CONFIG).write_bytes, self.monitor.path(CONFIG).read_bytes())
+        self.monitor.run('sh', '-c', 'cd /etc/prometheus && mkdir rules && cp corosync/*.rules.yml rules')
+        by_hand = ('rule_files: [rules/*.yml]\n'
+                   'scrape_configs: [{job_name: corosync, static_configs: [{targets: [node1:10056]}]}]\n')
+        self.monitor.path(CONFIG).write_text(by_hand)
+        flags = self.machines['node1'].path(DEFAULTS)
+        flags.write_text(OWN_LINE + 'ARGS="--log.level warn"\n')
+        output = self.assert_changes(['node1', 'monitor'], '--limit=node1,monitor', restarts=False,
+                                     corosync_exporter_flags=['--log.level=warn'])
+        self.assertRegex(output, '(?s)line 1 loads your own copy of the rules.*line 2 has your own job corosync')
+        self.assertEqual(self.monitor.path(CONFIG).read_text(), by_hand)
+        self.assertIn(OWN_LINE, flags.read_text())
 
     def test_3_the_program_checks_its_settings_before_any_change(self):
         self.assert_stops('--log.level.*loud', corosync_exporter_flags=['--log.level=loud'])
@@ -129,7 +190,7 @@ class PlaybookTest(unittest.TestCase):
                           corosync_exporter_tls_server_config={'cert_file': '/etc/shadow', 'key_file': '/etc/shadow'})
 
     def test_4_flags_https_passwords_and_the_runbook(self):
-        pair = Authority(self.work / 'authority').issue('server', 'rsa:2048')
+        pair = self.authority.issue('server', 'rsa:2048')
         for name in NODES:
             for file, path in ((pair.certificate, '/etc/exporter.crt'), (pair.key, '/etc/exporter.key')):
                 self.machines[name].run('install', '-m', '644', self.machines[name].give(pathlib.Path(file)), path)
@@ -141,9 +202,21 @@ class PlaybookTest(unittest.TestCase):
             corosync_prometheus_scrape_options={'scheme': 'https', 'tls_config': {'insecure_skip_verify': True},
                                                 'basic_auth': {'username': 'prometheus', 'password': 'right'}})
         self.wait_for_targets('ha', 'https', 10057)
-        self.assertIn('https://example.com/runbook.html#corosyncdown', str(self.network.prometheus('rules')))
+        self.assertIn('https://example.com/runbook.html#corosyncdown', self.links())
         self.assertIn('--log.level=warn', self.machines['node1'].read('pgrep', '--list-full', 'corosync-export'))
         self.assertEqual(self.monitor.read('curl', '-ksw', '%{http_code}', '-o/dev/null', 'https://node1:10057'), '401')
+
+    def test_4a_a_purge_leaves_nothing_and_a_new_node_starts_once_with_its_password(self):
+        node = self.machines['node1']
+        node.run('dpkg', '--purge', PACKAGE)
+        self.assertEqual(node.read('find', '/etc', '-name', '*corosync-exporter*'), '')
+        node.run('userdel', 'corosync-exporter')
+        node.path(WEB_CONFIG).write_text(OWN_LINE)
+        self.assert_changes_once(['node1'], '--limit=node1', corosync_exporter_basic_auth_users={'ann': bcrypt('a')})
+        self.assertEqual(node.read('curl', '-sw', '%{http_code}', '-o/dev/null', 'localhost:10056'), '401')
+        node.run('dpkg', '--purge', PACKAGE)
+        self.assertEqual(node.read('find', '/etc', '-name', '*corosync-exporter*', '-exec', 'cat', '{}', '+'),
+                         OWN_LINE.strip(), "only the backup of the user's own file stays")
 
     def test_5_an_exporter_without_corosync_is_reported(self):
         node = self.machines['node3']
@@ -162,12 +235,12 @@ class PlaybookTest(unittest.TestCase):
         self.assert_changes_once([name], limit, **variables)
         self.assertIn(FORMER, node.read(*version))
         self.site.add(newer)
+        variables['corosync_exporter_flags'] = ['--log.level=error']  # the same restart serves both
         self.assert_changes([name], limit, corosync_exporter_state='latest', **variables)
         self.assertNotIn(FORMER, node.read(*version))
         self.assert_changes([], limit, corosync_exporter_state='latest', **variables)
 
-    def test_6_from_the_repository_with_apt(self):
-        self.machines['node1'].run('dpkg', '--purge', PACKAGE)
+    def test_6_from_a_repository_with_https_on_debian_13(self):
         self.assert_installs_and_upgrades('node1', machine.build_package(self.work / 'former', FORMER), self.package,
                                           ('dpkg-query', '--show', PACKAGE))
 
@@ -188,11 +261,14 @@ class PlaybookTest(unittest.TestCase):
                                                   _corosync_exporter_manager=manager)
                 node.run('sh', '-c', f'rpm --erase {PACKAGE} && rm -f /etc/*/corosync-*.repo /etc/zypp/*/*.repo')
                 self.assert_changes_once([name], f'--limit={name}', _corosync_exporter_manager=manager,
-                                         corosync_exporter_package=str(rpm))
+                                         corosync_exporter_package=str(rpm),
+                                         corosync_exporter_flags=['--log.level=warn'])
+                self.assertFalse(node.path(f'{DEFAULTS}.rpmnew').exists())
 
     def test_8_a_package_that_would_restart_corosync_is_refused(self):
         package = small_packages.deb(self.work, '99', name='corosync')
-        self.assert_stops('apt would restart', '--limit=node1', corosync_exporter_package=str(package))
+        self.assert_stops('apt would restart', '--limit=node1', corosync_exporter_package=str(package),
+                          corosync_exporter_flags=['--log.level=error'])
 
     def test_9_rolling_reboots(self):
         """With a restart of corosync in place of the reboot, and stand-ins for Pacemaker."""

@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Booted machines with SSH on a network of their own: a cluster of three nodes, and Debian's Prometheus."""
+"""Booted machines with SSH on a network of their own: a cluster of three nodes, and Debian's Prometheus.
+
+node1 has Debian 13, the others Debian 12.
+"""
 
 import json
 import subprocess
@@ -12,8 +15,8 @@ from waiting import wait_until
 NODES = ('node1', 'node2', 'node3')
 ADDRESSES = {'node1': '10.78.0.1', 'node2': '10.78.0.2', 'node3': '10.78.0.3', 'monitor': '10.78.0.9'}
 # The network has no mirror, so the nodes have what the package depends on.
-COMMON = ['systemd', 'systemd-sysv', 'dbus', 'openssh-server', 'python3', 'iproute2', 'curl']
-NODE = [*COMMON, 'corosync', 'procps', 'libyaml-0-2', 'rpm', 'dnf', 'zypper']
+COMMON = ['systemd', 'systemd-sysv', 'dbus', 'openssh-server', 'python3', 'iproute2', 'curl', 'ca-certificates']
+NODE = [*COMMON, 'corosync', 'procps', 'libyaml-0-2']
 
 COROSYNC_CONF = ('totem {\n version: 2\n cluster_name: trial\n}\nquorum {\n provider: corosync_votequorum\n}\n'
                  'logging {\n to_syslog: yes\n}\nnodelist {\n'
@@ -24,12 +27,12 @@ COROSYNC_CONF = ('totem {\n version: 2\n cluster_name: trial\n}\nquorum {\n prov
 class Network:
     def __init__(self, directory):
         roots = machine.ROOT / 'build' / 'machines'
-        node = bootstrap.kept('bookworm', roots / 'node', NODE)
-        monitor = bootstrap.kept('bookworm', roots / 'monitor', [*COMMON, 'prometheus'])
+        systems = dict.fromkeys(NODES, bootstrap.kept('bookworm', roots / 'node', [*NODE, 'rpm', 'dnf', 'zypper'])) | {
+            'node1': bootstrap.kept('trixie', roots / 'node-trixie', NODE),
+            'monitor': bootstrap.kept('bookworm', roots / 'monitor', [*COMMON, 'prometheus'])}
         self.key = directory / 'key'
         subprocess.run(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', self.key], check=True)
-        self.machines = {name: machine.Machine(node if name in NODES else monitor, directory / f'{name}.log')
-                         for name in ADDRESSES}
+        self.machines = {name: machine.Machine(systems[name], directory / f'{name}.log') for name in ADDRESSES}
         self.monitor = self.machines['monitor']
         self.prefix = ['nsenter', f'--target={self.monitor.pid}', '--net']  # runs a command on this network
         self._ip('monitor', 'link add net type bridge')

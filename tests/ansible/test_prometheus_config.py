@@ -3,11 +3,12 @@
 """How the playbook edits prometheus.yml, and when it refuses to."""
 
 import pathlib
+import re
 import sys
 import unittest
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2]
-                       / 'deploy/ansible/roles/corosync_prometheus/filter_plugins'))
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / 'deploy/ansible/roles/corosync_prometheus/filter_plugins'))
 try:
     import yaml
 except ImportError:
@@ -27,10 +28,11 @@ scrape_configs:
     static_configs:
       - targets: ['localhost:9090']
 '''
+BY_HAND = re.search(r'(?s)```yaml\n(rule_files:.*?)```', (ROOT / 'docs/install.md').read_text())[1]
 
 
-def edited(text, **settings):
-    return edit(text, '/etc/prometheus', JOB | settings)
+def edited(text, loaded=(), **settings):
+    return edit(text, '/etc/prometheus', JOB | settings, ['node1:10056', 'node4:10056'], loaded)
 
 
 class EditTest(unittest.TestCase):
@@ -45,6 +47,41 @@ class EditTest(unittest.TestCase):
                                  [RULES, JOB])
                 self.assertFalse(edited(new)['is_changed'])
 
+    def test_new_lines_end_as_the_others(self):
+        for text in (DEBIAN, 'global: {}\nrule_files: []', 'scrape_configs: [{job_name: a}]\n'):
+            with self.subTest(text):
+                self.assertEqual(edited(text.replace('\n', '\r\n'))['text'], edited(text)['text'].replace('\n', '\r\n'))
+
+    def test_each_way_to_write_a_list(self):
+        for rules, jobs in (('[]', '[]'), ('[ ] # none', '~'), ('null', '\n  []'), ('[a.yml]', '[{job_name: a}]'),
+                            ('[\n  a.yml, # one\n]', '[\n  {job_name: a},\n]')):
+            text = f'\ufeffrule_files: {rules}\nscrape_configs: {jobs}\nglobal: {{}}\n'
+            with self.subTest(text):
+                old, new = yaml.safe_load(text), edited(text)['text']
+                self.assertEqual(yaml.safe_load(new), old | {'rule_files': [RULES, *(old['rule_files'] or [])],
+                                                             'scrape_configs': [JOB, *(old['scrape_configs'] or [])]})
+                self.assertEqual(re.findall('#.*', MARKED.sub('', new)), re.findall('#.*', text))
+                self.assertFalse(edited(new)['is_changed'])
+                self.assertEqual(edited(new, scheme='https')['text'], edited(text, scheme='https')['text'])
+        self.assertIn(f'rule_files: ["{RULES}", a.yml]\n', edited('rule_files: [a.yml]\n')['text'])
+        self.assertIn(f'\n- {RULES}\n', edited('rule_files: []\nscrape_configs:\n- job_name: a\n')['text'])
+
+    def test_what_was_set_up_by_hand_stays_with_a_note(self):
+        glob = BY_HAND.replace('corosync.recording', '"rules/*.yml" #').replace('corosync.alerts', 'other')
+        copies = [f'/etc/prometheus/rules/corosync.{name}.rules.yml' for name in ('recording', 'alerts')]
+        for text, loaded, missing in ((BY_HAND, [], 'node4:10056'), (glob, copies, 'node4:10056'),
+                                      ((ROOT / 'deploy/prometheus/prometheus.yml').read_text(), [],
+                                       'node1:10056, node4:10056')):
+            with self.subTest(text):
+                result = edited(text, loaded)
+                self.assertEqual((result['text'], result['problem']), (text, ''))
+                self.assertRegex(' '.join(result['notes']), r'^line \d+ loads your own copy of the rules.* '
+                                 rf'line \d+ has your own job corosync.*it scrapes {missing}\.')
+
+    def test_a_job_by_hand_gets_the_rules(self):
+        job = BY_HAND[BY_HAND.index('scrape_configs'):]
+        self.assertEqual(yaml.safe_load(edited(job)['text']), yaml.safe_load(job) | {'rule_files': [RULES]})
+
     def test_missing_lists_are_added(self):
         self.assertEqual(yaml.safe_load(edited('global: {scrape_interval: 1m}')['text']),
                          {'global': {'scrape_interval': '1m'}, 'rule_files': [RULES], 'scrape_configs': [JOB]})
@@ -57,21 +94,30 @@ class EditTest(unittest.TestCase):
         generated = '# Ansible managed\n'
         lines = edited(generated)['lines']
         for text in (generated + '\n'.join(lines), '\n'.join(lines).replace('corosync/', '/etc/prometheus/corosync/')):
-            self.assertEqual([edited(text)[key] for key in ('is_changed', 'problem')], [False, ''])
+            self.assertEqual([edited(text)[key] for key in ('is_changed', 'problem', 'notes')], [False, '', []])
 
-    def test_it_refuses_what_is_not_safe(self):
-        for text, problem in (('# Ansible managed\n' + DEBIAN, 'another tool'),
-                              (DEBIAN.replace("'prometheus'", 'corosync'), 'another job corosync'),
-                              (DEBIAN.replace('# - "first_rules.yml"', '- corosync.alerts.rules.yml'), 'fire twice'),
-                              ('rule_files: [a.yml]\n', 'layout'),
-                              ('{"scrape_configs": []}\n', 'layout'),
-                              ('scrape_configs:\n- job_name: a\nscrape_configs:\n- job_name: b\n', 'layout'),
-                              ('rule_files: a.yml\n', 'wrong rule_files'),
-                              ('- a\n', 'no configuration'),
-                              ('a: 1\npassword: secret: x\n', 'no valid YAML in line 2$')):
+    def test_a_refusal_names_the_place_and_prints_entries_only_if_they_help(self):
+        both = ['rule_files', 'scrape_configs']
+        rule = '- corosync.alerts.rules.yml'
+        for text, problem, keys in (
+                ('a: 1\n# Ansible managed\n' + DEBIAN, '^line 2 says that another tool', both),
+                (f'# Ansible managed\nrule_files: [{RULES}]\n', '^line 1 says that another tool', ['scrape_configs']),
+                (DEBIAN.replace("'prometheus'", 'corosync'), '^line 8 has a job corosync for other exporters', []),
+                (DEBIAN.replace('# - "first_rules.yml"', rule), '^line 4 loads corosync.alerts.* without', []),
+                (edited(DEBIAN)['text'].replace('# - "first_rules.yml"', rule), '^line 7 loads .* fire twice', []),
+                ('{"scrape_configs": []}\n', 'cannot add to rule_files', both),
+                ('rule_files: []\n...\n', 'cannot add to scrape_configs', both),
+                ('scrape_configs:\n- job_name: a\nscrape_configs:\n- job_name: b\n', '^line 3 repeats the key', []),
+                ('rule_files: a.yml\n', '^rule_files is no list', []),
+                ('- a\n', 'no configuration', []),
+                ('a: 1\npassword: secret: x\n', '^line 2 is no valid YAML. Correct it.$', [])):
             with self.subTest(text):
-                self.assertRegex(edited(text)['problem'], problem)
-                self.assertEqual(edited(text)['text'], text)
+                result = edited(text)
+                self.assertRegex(result['problem'], problem)
+                self.assertEqual(result['text'], text)
+                self.assertEqual(list(yaml.safe_load('\n'.join(result['lines'])) or {}), keys)
+        self.assertIn('for other exporters', edited('scrape_configs: [{job_name: node, file_sd_configs: []}]',
+                                                    job_name='node')['problem'])
 
 
 if __name__ == '__main__':

@@ -45,6 +45,9 @@ class VariablesTest(unittest.TestCase):
     def test_prometheus_without_nodes(self):
         self.assert_named('prometheus', {'job': ('corosync_prometheus_job', 'ha', 'hosts in the group: corosync"')})
 
+    def test_labels_that_are_no_list(self):
+        self.assert_named('prometheus', {'labels': ('corosync_prometheus_keep_labels', 'env', 'a list, not: env"')})
+
     def test_the_role_knows_each_documented_flag_of_the_service(self):
         pattern = yaml.safe_load((ANSIBLE / 'roles/corosync_exporter/vars/main.yml').read_text())[
             '_corosync_exporter_flag_pattern']

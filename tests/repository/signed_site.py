@@ -6,6 +6,7 @@ import http.server
 import os
 import pathlib
 import shutil
+import ssl
 import subprocess
 import tempfile
 import threading
@@ -40,6 +41,8 @@ class Keyring:
 
 
 class _Handler(http.server.SimpleHTTPRequestHandler):
+    protocol_version = 'HTTP/1.1'  # Python closes a connection without ending TLS, which apt takes for an error
+
     def send_head(self):
         del self.headers['If-Modified-Since']  # the tests change a file several times a second
         return super().send_head()
@@ -49,12 +52,16 @@ class _Handler(http.server.SimpleHTTPRequestHandler):
 
 
 class Site:
-    """Listens in the network of the calling thread."""
+    """Listens in the network of the calling thread. With a certificate for `name`, it serves HTTPS."""
 
-    def __init__(self, directory, keyring, key, address='127.0.0.1'):
+    def __init__(self, directory, keyring, key, address='127.0.0.1', name=None, certificate=None):
         self.directory, self.keyring, self.key = directory, keyring, key
         self._server = http.server.ThreadingHTTPServer((address, 0), functools.partial(_Handler, directory=directory))
-        self.url = f'http://{address}:{self._server.server_port}'
+        self.url = f'http{"s" if certificate else ""}://{name or address}:{self._server.server_port}'
+        if certificate:
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+            context.load_cert_chain(certificate.certificate, certificate.key)
+            self._server.socket = context.wrap_socket(self._server.socket, server_side=True)
         threading.Thread(target=self._server.serve_forever, args=(0.05,), daemon=True).start()
 
     def add(self, *packages, check=True):

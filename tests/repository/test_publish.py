@@ -8,10 +8,11 @@ import re
 import shutil
 import sys
 import tempfile
+import time
 import unittest
 
 import small_packages
-from signed_site import ROOT, TOOLS, Keyring, run
+from signed_site import ROOT, TOOLS, Keyring, Site, run
 
 # Each directory in releases/ is a release.
 GH = '''#!/bin/bash
@@ -20,7 +21,7 @@ case "$1 $2" in
   "api repos/Owner/exporter/pages") cat pages ;;
   "api --paginate") ls releases ;;
   "release create") mkdir -p "releases/$3" && cp "${10}" notes && cp "${@:11}" "releases/$3" ;;
-  "release download") mkdir -p "${@: -1}" && cp "releases/$3"/*.deb "${@: -1}" ;;
+  "release download") mkdir -p "${@: -1}" && cp "releases/$3"/*.{deb,rpm} "${@: -1}" ;;
   *) exit 9 ;;
 esac
 '''
@@ -44,7 +45,8 @@ class PublishTest(unittest.TestCase):
     def release(self, version, **variables):
         files = self.work / version
         files.mkdir()
-        shutil.copy(small_packages.deb(self.work, version), files)
+        for build in (small_packages.deb, small_packages.rpm):
+            shutil.copy(build(self.work, version), files)
         self.publish('files', f'v{version}', files, **variables)
         return (self.work / 'notes').read_text()
 
@@ -65,16 +67,48 @@ class PublishTest(unittest.TestCase):
         (self.work / 'pages').write_text(f'{SITE}/\n')
         self.assertIn(f'\nsite={SITE}\n', self.publish('addresses', HAS_KEY='true'))
 
-    def test_the_site_has_the_packages_of_all_releases(self):
+    def serve(self):
         keyring = Keyring()
         self.addCleanup(keyring.close)
-        key = keyring.gpg('--armor', '--export-secret-keys', keyring.new_key('owner'))
-        for version in ('1.0.0', '1.1.0'):
-            self.assertIn(SITE, self.release(version, COROSYNC_EXPORTER_SITE=SITE))
-        self.publish('site', self.work / 'site', SIGNING_KEY=key, COROSYNC_EXPORTER_SITE=SITE)
-        index = (self.work / 'site/apt/dists/stable/main/binary-amd64/Packages').read_text()
+        site = Site(self.work / 'published', keyring, keyring.new_key('owner'))
+        self.addCleanup(site.close)
+        return site
+
+    def deploy(self, site):
+        """As on GitHub, the new site is made in an empty directory, and then replaces the old one."""
+        new = pathlib.Path(tempfile.mkdtemp(dir=self.work))
+        self.publish('site', new, SIGNING_KEY=site.keyring.gpg('--armor', '--export-secret-keys', site.key),
+                     COROSYNC_EXPORTER_SITE=site.url)
+        shutil.rmtree(site.directory, ignore_errors=True)
+        new.rename(site.directory)
+        return {name: content for name, content in site.files().items() if name.endswith(('.deb', '.rpm'))}
+
+    def test_the_site_has_the_packages_of_all_releases_and_none_changes(self):
+        site = self.serve()
+        self.assertIn(site.url, self.release('1.0.0', COROSYNC_EXPORTER_SITE=site.url))
+        first = self.deploy(site)
+        time.sleep(1)  # the time in a signature counts seconds
+        self.release('1.1.0', COROSYNC_EXPORTER_SITE=site.url)
+        second = self.deploy(site)
+        self.assertEqual((len(first), len(second)), (2, 4))
+        self.assertEqual([name for name in first if first[name] != second[name]], [])
+        index = (site.directory / 'apt/dists/stable/main/binary-amd64/Packages').read_text()
         self.assertEqual(re.findall(r'Version: (.*)', index), ['1.0.0', '1.1.0'])
-        self.assertIn(f'URIs: {SITE}/apt\n', (self.work / 'site/corosync-exporter.sources').read_text())
+        self.assertIn(f'URIs: {site.url}/apt\n', (site.directory / 'corosync-exporter.sources').read_text())
+
+    def test_without_the_published_rpms_there_is_no_new_site(self):
+        site = self.serve()
+        self.release(VERSION)
+        self.deploy(site)
+        file, = site.directory.glob('rpm/*.rpm')
+        for content, reason in ((file.read_bytes()[:-1], f'{file.name} is damaged'),
+                                (small_packages.rpm(self.work, VERSION, 'other').read_bytes(), 'differs from')):
+            file.write_bytes(content)
+            with self.subTest(reason), self.assertRaisesRegex(AssertionError, reason):
+                self.deploy(site)
+        site.close()
+        with self.assertRaisesRegex(AssertionError, f'cannot fetch the published {file.name}'):
+            self.deploy(site)
 
     def test_the_image_gets_the_name_of_the_repository_and_no_command_shows_the_token(self):
         commands = self.publish('image', 'v1.0.0', self.work)
@@ -83,7 +117,7 @@ class PublishTest(unittest.TestCase):
 
 
 if __name__ == '__main__':
-    if not all(map(shutil.which, TOOLS)):
+    if not all(map(shutil.which, (*TOOLS, 'curl'))):
         print('skipped: needs deploy/packages repository')
         sys.exit(77)
     unittest.main()

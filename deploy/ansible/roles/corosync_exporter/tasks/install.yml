@@ -1,13 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 ---
-# The Debian package starts the service, which must not listen on all addresses or without a password even for a moment.
-- name: Write the flags before the first start
-  ansible.builtin.include_tasks: write_flags.yml
-  when: not _corosync_exporter_program.stat.exists
-
 - name: Add the repository
   ansible.builtin.copy:
-    content: "{{ _corosync_exporter_source.content }}"
+    content: "{{ _corosync_exporter_source.stdout }}"
     dest: "{{ _corosync_exporter_source_files[_corosync_exporter_manager] }}"
     mode: "0644"
   register: _corosync_exporter_added
@@ -54,3 +49,9 @@
       check_mode: false
       diff: false
       when: _corosync_exporter_temporary.path is defined
+
+- name: Remove the sample of the flags that rpm puts beside those of the role
+  ansible.builtin.file:
+    path: "{{ _corosync_exporter_defaults_file }}.rpmnew"
+    state: absent
+  when: _corosync_exporter_format == 'rpm' and not _corosync_exporter_program.stat.exists

@@ -30,7 +30,7 @@
 
 - name: Find out the node's system
   ansible.builtin.setup:
-    gather_subset: ["!all", "!min", distribution, pkg_mgr]
+    gather_subset: ["!all", "!min", distribution, pkg_mgr, python]
 
 - name: Check that there is a package for the node
   ansible.builtin.assert:
@@ -44,12 +44,23 @@
       and corosync_exporter_package={{ corosync_exporter_package }}. Run deploy/deb, or set that variable or corosync_exporter_repository.
     quiet: true
 
+# The module uri of ansible-core 2.14 fails for HTTPS with Python 3.12 and newer, and a node may lack curl.
 - name: Fetch the file that adds corosync_exporter_repository
-  ansible.builtin.uri:
-    url: "{{ _corosync_exporter_source_url }}"
-    return_content: true
+  ansible.builtin.command:
+    argv:
+      - "{{ ansible_facts.python.executable }}"
+      - -c
+      - |
+        import sys, urllib.request
+        try:
+            sys.stdout.buffer.write(urllib.request.urlopen(sys.argv[1], timeout=30).read())
+        except (OSError, ValueError) as error:
+            sys.exit(f'{sys.argv[1]}: {error}')
+      - "{{ _corosync_exporter_source_url }}"
+    strip_empty_ends: false
+  changed_when: false
   register: _corosync_exporter_source
-  failed_when: _corosync_exporter_source.content | default('') is not search('(?m)^(Signed-By:|gpgcheck=1)')
+  failed_when: _corosync_exporter_source.stdout | default('') is not search('(?m)^(Signed-By:|gpgcheck=1)')
   check_mode: false
   when: corosync_exporter_repository | length > 0
 
@@ -61,14 +72,14 @@
     - /etc/corosync/corosync.conf
     - /usr/bin/corosync-exporter
     - /etc/systemd/system/{{ _corosync_exporter_name }}.service
+    - "{{ _corosync_exporter_defaults_file }}"
   register: _corosync_exporter_files
 
 - name: Read the present flags
-  ansible.builtin.command: sed -n -e '1{/role corosync_exporter/q}' -e 's/^ *ARGS=//p' {{ _corosync_exporter_defaults_file }}  # noqa: command-instead-of-module
-  register: _corosync_exporter_own_flags
-  failed_when: false
-  changed_when: false
-  check_mode: false
+  ansible.builtin.slurp:
+    src: "{{ _corosync_exporter_defaults_file }}"
+  register: _corosync_exporter_defaults
+  failed_when: _corosync_exporter_defaults.content is not defined and _corosync_exporter_files.results[3].stat.exists
 
 - name: Check the node
   ansible.builtin.assert:
@@ -78,7 +89,9 @@
   loop_control:
     label: "{{ item.rule }}"
   vars:
-    _corosync_exporter_own: "{{ _corosync_exporter_own_flags.stdout.replace('\"', '').replace(\"'\", '').split() }}"
+    _corosync_exporter_lost: >-
+      {{ [] if _corosync_exporter_defaults_text.startswith(_corosync_exporter_header) else _corosync_exporter_present_args
+         | difference(_corosync_exporter_args + ['--web.listen-address=' ~ corosync_exporter_web_listen_address]) }}
   loop:
     - rule: It has corosync
       holds: "{{ _corosync_exporter_files.results[0].stat.exists }}"
@@ -87,10 +100,15 @@
       holds: "{{ not _corosync_exporter_files.results[2].stat.isreg | default(false) }}"
       otherwise: "{{ _corosync_exporter_files.results[2].item }} would hide the package's unit. Run ./install --remove of the archive."
     - rule: No flag gets lost
-      holds: "{{ _corosync_exporter_own is subset(_corosync_exporter_args + ['--web.listen-address=' ~ corosync_exporter_web_listen_address]) }}"
+      holds: "{{ _corosync_exporter_lost | length == 0 }}"
       otherwise: >-
-        {{ _corosync_exporter_defaults_file }} has flags that the role would remove: {{ _corosync_exporter_own | join(' ') }}.
-        Put them into the role's variables, or remove them from that file.
+        {{ _corosync_exporter_defaults_file }} has flags that the role would remove: {{ _corosync_exporter_lost | join(' ') }}.
+        To keep them, list them in corosync_exporter_flags; otherwise delete them from that file.{{
+        ' For --web.config.file, put the blocks of its file into corosync_exporter_tls_server_config,
+        corosync_exporter_http_server_config and corosync_exporter_basic_auth_users, and delete the flag.'
+        if _corosync_exporter_lost | select('match', '--web.config.file') | list else '' }}{{
+        ' For --web.listen-address, set corosync_exporter_web_listen_address.'
+        if _corosync_exporter_lost | select('match', '--web.listen-address') | list else '' }}
 
 - name: Remember the results
   ansible.builtin.set_fact:

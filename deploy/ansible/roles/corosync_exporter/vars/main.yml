@@ -14,6 +14,13 @@ _corosync_exporter_source_files:
 
 _corosync_exporter_header: "# Written by the Ansible role corosync_exporter, which undoes your changes."
 _corosync_exporter_defaults_file: /etc/default/prometheus-corosync-exporter
+_corosync_exporter_defaults_text: "{{ _corosync_exporter_defaults.content | default('') | b64decode }}"
+_corosync_exporter_args_pattern: (?m)^[ \t]*ARGS=("[^"]*"|'[^']*'|.*).*\n?
+# Without quotes, and each as --NAME=VALUE.
+_corosync_exporter_present_args: >-
+  {{ (([''] + _corosync_exporter_defaults_text | regex_findall(_corosync_exporter_args_pattern))
+      | last | regex_replace(_corosync_exporter_quote_pattern, '')).split() | join(' ') | regex_replace(' (?!-)', '=') | split }}
+_corosync_exporter_quote_pattern: '["''\\]'
 _corosync_exporter_web_file: /etc/corosync-exporter.yml
 _corosync_exporter_web_config: >-
   {{ {'tls_server_config': corosync_exporter_tls_server_config,
@@ -28,6 +35,6 @@ _corosync_exporter_args: >-
 
 _corosync_exporter_address_pattern: '([A-Za-z0-9_.-]*|\[[0-9A-Fa-f:.]+\]):[1-9][0-9]{0,4}$'
 # The flags of the service, so that a misspelt one is noticed before the program is on the node.
-_corosync_exporter_flag_pattern: "^--((no-)?collector[.](links|totem|process)|(web[.](listen-address|telemetry-path)\
-  |corosync[.](poll-interval|stale-after)|fencing[.]watchdog-timeout|config[.]ignore-check|storage[.]path\
+_corosync_exporter_flag_pattern: "^--((no-)?collector[.](links|totem|process|client-queues)|corosync[.]config-file=|(web[.](listen-address|telemetry-path)\
+  |corosync[.](poll-interval|stale-after|config-file)|fencing[.]watchdog-timeout|config[.]ignore-check|storage[.]path\
   |log[.](level|format))=[]A-Za-z0-9_.,:/@%+=[-]+)$"

@@ -7,3 +7,4 @@ corosync_prometheus_promtool: promtool
 corosync_prometheus_job: corosync
 corosync_prometheus_scrape_options: {}
 corosync_prometheus_runbook_url: ""
+corosync_prometheus_keep_labels: []

@@ -5,7 +5,7 @@ argument_specs:
     short_description: Adds the rules, a scrape job and all hosts of the group corosync to an existing Prometheus.
     options:
       corosync_prometheus_config_file:
-        description: It gets two marked entries. The rules and targets go into the directory corosync beside it.
+        description: It gets two marked entries. The rules and targets go into the directory corosync beside it, the runbook into consoles.
         type: str
       corosync_prometheus_service:
         description: The unit of systemd that is reloaded.
@@ -20,6 +20,10 @@ argument_specs:
         description: More settings of the job, such as scheme, tls_config, and basic_auth with a password_file.
         type: dict
       corosync_prometheus_runbook_url:
-        description: The published runbook that the alerts link to, such as runbook.html of the repository's site.
+        description: The runbook that the alerts link to; a path is one of Prometheus. By default, the console that the role installs.
         type: str
+      corosync_prometheus_keep_labels:
+        description: Labels of the targets that every alert keeps, such as env and dc, for the routes of Alertmanager.
+        type: list
+        elements: str
   preflight: *main

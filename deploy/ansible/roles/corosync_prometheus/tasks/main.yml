@@ -10,6 +10,12 @@
     state: directory
     mode: "0755"
 
+- name: Serve the runbook
+  ansible.builtin.import_tasks: runbook.yml
+
+- name: Make the rules
+  ansible.builtin.import_tasks: make_rules.yml
+
 - name: Write the rules
   ansible.builtin.copy:
     content: "{{ item.stdout }}"
@@ -37,3 +43,8 @@
     follow: true
   when: _corosync_prometheus_edit.is_changed
   notify: Check and reload Prometheus
+
+- name: Say what was left alone
+  ansible.builtin.debug:
+    msg: "{{ [corosync_prometheus_config_file ~ ':'] + _corosync_prometheus_edit.notes }}"
+  when: _corosync_prometheus_edit.notes | length > 0

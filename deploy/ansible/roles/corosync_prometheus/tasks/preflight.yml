@@ -17,28 +17,13 @@
       wrong: "{{ [] if groups.corosync | default([]) else ['corosync'] }}"
     - rule: corosync_prometheus_config_file must be an absolute path
       wrong: "{{ [corosync_prometheus_config_file] | reject('match', '/') | list }}"
+    - rule: corosync_prometheus_keep_labels must be a list, not
+      wrong: "{{ [corosync_prometheus_keep_labels] | select('string') | list }}"
     - rule: corosync_prometheus_scrape_options must not set
       wrong: "{{ corosync_prometheus_scrape_options | list | intersect(['job_name', 'file_sd_configs']) }}"
 
-- name: Make the rules for corosync_prometheus_job and corosync_prometheus_runbook_url
-  ansible.builtin.command:
-    argv:
-      - sh
-      - -c
-      - directory=$(mktemp -d) && trap 'rm -r "$directory"' EXIT && "$@" "$directory" && cat "$directory/$0"
-      - "{{ item }}"
-      - "{{ role_path }}/../../../prometheus/configure"
-      - --job={{ corosync_prometheus_job }}
-      - --runbook-url={{ corosync_prometheus_runbook_url }}
-    strip_empty_ends: false
-  loop: "{{ _corosync_prometheus_rule_files }}"
-  register: _corosync_prometheus_rules
-  delegate_to: localhost
-  become: false
-  vars:
-    ansible_become: false  # the inventory may set it for all hosts
-  changed_when: false
-  check_mode: false
+- name: Check the settings of the rules
+  ansible.builtin.import_tasks: make_rules.yml
 
 - name: Check that corosync_prometheus_service runs and can be reloaded  # noqa: command-instead-of-module
   ansible.builtin.command:
@@ -53,18 +38,26 @@
     src: "{{ corosync_prometheus_config_file }}"
   register: _corosync_prometheus_present
 
+- name: Ask promtool which files that loads
+  ansible.builtin.command:
+    argv: ["{{ corosync_prometheus_promtool }}", check, config, "{{ corosync_prometheus_config_file }}"]
+  register: _corosync_prometheus_loaded
+  failed_when: false  # the check of the copy reports that
+  changed_when: false
+  check_mode: false
+
 - name: Add the rules and the job to a copy
   ansible.builtin.set_fact:
     _corosync_prometheus_edit: >-
       {{ _corosync_prometheus_present.content | b64decode | corosync_prometheus_edit(
-           corosync_prometheus_config_file | dirname, _corosync_prometheus_job | combine(corosync_prometheus_scrape_options)) }}
+           corosync_prometheus_config_file | dirname, _corosync_prometheus_job | combine(corosync_prometheus_scrape_options),
+           lookup('template', 'targets.yml.j2') | from_yaml | map(attribute='targets') | flatten,
+           _corosync_prometheus_loaded.stdout | default('') | regex_findall('(?m)^Checking (.*)')) }}
   no_log: true  # the file may contain passwords
 
 - name: Stop if that is not safe
   ansible.builtin.fail:
-    msg: >-
-      {{ [corosync_prometheus_config_file ~ ' ' ~ _corosync_prometheus_edit.problem ~ '. Add these lines yourself, and run the playbook again:']
-         + _corosync_prometheus_edit.lines }}
+    msg: "{{ [corosync_prometheus_config_file ~ ': ' ~ _corosync_prometheus_edit.problem] + _corosync_prometheus_edit.lines }}"
   when: _corosync_prometheus_edit.problem | length > 0
 
 # Beside the original, because it may have relative paths.

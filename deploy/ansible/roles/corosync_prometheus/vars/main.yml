@@ -7,3 +7,7 @@ _corosync_prometheus_job:
   scrape_interval: 15s
   file_sd_configs:
     - files: [corosync/targets.yml]
+_corosync_prometheus_console: /consoles/corosync-runbook.html
+# Prometheus's --web.external-url, as the runbook shows it; empty while it does not serve the runbook.
+_corosync_prometheus_address: >-
+  {{ _corosync_prometheus_served.content | default('') | regex_findall('<a href="(http[^"]*)/">Prometheus</a>') | join }}

@@ -1,0 +1,46 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""GitHub runs .ci/run, and publishes nothing before that has passed. actionlint checks the rest of the workflows."""
+
+import pathlib
+import sys
+import unittest
+
+try:
+    import yaml
+except ImportError:
+    print('skipped: python3-yaml is not installed')
+    sys.exit(77)
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+TEST = './.github/workflows/test.yml'
+
+
+def jobs_of(workflow):
+    return yaml.safe_load((ROOT / workflow).read_text())['jobs']
+
+
+def waits_for_the_tests(jobs, name):
+    job = jobs[name]
+    if '()' in job.get('if', ''):  # always(), failure() and cancelled() start a job after a failure
+        return False
+    needs = job.get('needs', [])
+    return job.get('uses') == TEST or any(
+        waits_for_the_tests(jobs, other) for other in ([needs] if isinstance(needs, str) else needs))
+
+
+class WorkflowsTest(unittest.TestCase):
+    def test_the_result_of_the_tests_is_that_of_ci_run(self):
+        job, = jobs_of(TEST).values()
+        self.assertIn({'run': '.ci/run'}, job['steps'])
+        self.assertFalse({'if', 'continue-on-error'} & set(job))
+
+    def test_each_job_that_may_publish_waits_for_the_tests(self):
+        jobs = jobs_of('.github/workflows/release.yml')
+        self.assertEqual({name: waits_for_the_tests(jobs, name) for name, job in jobs.items()
+                          if 'write' in job['permissions'].values()},
+                         {'files': True, 'image': True, 'pages': True})
+
+
+if __name__ == '__main__':
+    unittest.main()
