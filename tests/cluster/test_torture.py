@@ -144,6 +144,12 @@ class TortureCase(case.ClusterCase):
         return self.start_exporter(1, f'--web.config.file={self.config}',
                                    client=Client(tls=self.context), **how)
 
+    def lasting_descriptors(self, exporter):
+        """Their number once the exporter has made all its connections. One page may count a passing one, too."""
+        self.wait_until_read(exporter)
+        self.assert_agrees(exporter)
+        return min(exporter.page().value('process_open_fds') for _ in every(0.05, 0.3))
+
 
 class TortureTest(TortureCase):
     # --- slow clients ---
@@ -166,7 +172,7 @@ class TortureTest(TortureCase):
 
     def _assert_delays_nobody(self, exporter, count, says, tls=None):
         """`count` clients send `says` and nothing else. Each scrape gets its page, and no descriptor leaks."""
-        descriptors = self.assert_agrees(exporter).value('process_open_fds')
+        descriptors = self.lasting_descriptors(exporter)
         elsewhere = Client(source='127.0.0.2', tls=exporter.client.tls)
         with Flood(exporter, count, says, tls=tls):
             for _ in every(0.1, ATTACK_SECONDS):
@@ -217,7 +223,7 @@ class TortureTest(TortureCase):
 
     def _talk_nonsense(self, exporter, check):
         """Sends all of NONSENSE several times. The exporter must answer scrapes, and must not leak memory."""
-        descriptors = self.assert_agrees(exporter).value('process_open_fds')
+        descriptors = self.lasting_descriptors(exporter)
         with Flood(exporter, 200, HALF_A_REQUEST, MANY_SOURCES):
             pass  # so that each thread has already handled a request
         sizes = []
