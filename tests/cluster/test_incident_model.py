@@ -38,7 +38,10 @@ class ModelTest(RecordCase):
         self.step('reset', 1)
         self.step('start_exporter', 1)
         self.step('start', 1)
+        # In the model, an exporter sees the first ring of its corosync. A real one may connect after the join.
+        self.step('cut', 2)
         self.step('start', 2)
+        self.step('heal', 2)
 
     def step(self, action, node):
         self.advance()
