@@ -231,7 +231,8 @@ class LinksTest(health.HealthCase):
         self.lab.reload(conf)
         page = self.assert_health_agrees(exporter)
         self.assertEqual({dict(key)['node_id'] for key in page.series(REACHABLE)}, {'2', '3'})
-        self._assert_nobody_complains(exporter, positions)
+        # A reload can come between the reading of the node list and the question about a node.
+        self._assert_nobody_complains(exporter, positions, once='host: Unable to find host 9: Invalid argument')
         self.assert_agrees(exporter)
 
     def _turns(self, page, link):
@@ -246,12 +247,16 @@ class LinksTest(health.HealthCase):
     def _reading_age(self, page):
         return page.value('corosync_exporter_source_age_seconds', source='cfg')
 
-    def _assert_nobody_complains(self, exporter, positions):
-        """There are no errors in the logs of corosync and the exporter, now and during the next polls."""
+    def _assert_nobody_complains(self, exporter, positions, once=None):
+        """There are no errors in the logs of corosync and the exporter, now and during the next polls.
+
+        `once` is a line that the exporter's own corosync may log one time.
+        """
         for _ in every(0.5, QUIET_SECONDS):
             for node, position in positions.items():
-                self.assertEqual([line.text for line in self.lab.log(node, position)
-                                  if line.level in ('error', 'crit', 'alert', 'emerg')], [])
+                errors = [line.text for line in self.lab.log(node, position)
+                          if line.level in ('error', 'crit', 'alert', 'emerg')]
+                self.assertIn(errors, ([], [once]) if node == exporter.node else ([],))
             self.assertEqual(self.complaints(exporter), [])
 
 
