@@ -3,6 +3,7 @@
 """The container image with a real cluster: its size, its privileges, and its values."""
 
 import contextlib
+import json
 import os
 import pathlib
 import re
@@ -14,6 +15,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / 'cluster'))
 
 import case  # noqa: E402
+import clients  # noqa: E402
 import image  # noqa: E402
 import namespaces  # noqa: E402
 from exposition import Page  # noqa: E402
@@ -26,7 +28,7 @@ ADDED_BYTES = 30e6
 GRANTED_SECONDS = 40
 
 
-class ImageTest(case.ClusterCase):
+class ImageTest(clients.Clients, case.ClusterCase):
     @classmethod
     def setUpClass(cls):
         why = image.missing()
@@ -67,6 +69,17 @@ class ImageTest(case.ClusterCase):
         self.assertEqual(status['NoNewPrivs'], '1')
         root = next(line for line in self.read('mounts').splitlines() if line.split()[1] == '/')
         self.assertIn('ro', root.split()[3].split(','))
+
+    def test_the_container_sees_a_frozen_client_of_the_host(self):
+        self.assertIsNotNone(self.lab.run(1, 'corosync-cmapctl', '-s', 'uidgid.uid.30056', 'u8', '1'))
+        self.script(1, clients.DEAF)
+        self.start_container(user='30056:30056')
+        wait_until(lambda: self.page().find('corosync_ipc_clients', service='cpg') == 1, case.READ_SECONDS,
+                   'the page counts the client')
+        self.assertEqual(self.page().value('corosync_ipc_unread_seconds', service='cpg'), 0)
+        self.script(2, clients.DEAF)
+        wait_until(lambda: 'client_stuck' in [each['kind'] for each in self.status()['warnings']],
+                   case.READ_SECONDS, 'the page warns')
 
     def test_the_health_check_fails_if_the_exporter_hangs(self):
         kind, *command = image.config()['Healthcheck']['Test']
@@ -136,6 +149,9 @@ class ImageTest(case.ClusterCase):
     def page(self):
         wait_until(self.answers, 10, 'the exporter listens')
         return Page(self.request('/metrics').body)
+
+    def status(self):
+        return json.loads(self.request('/api/v1/status').body)
 
     def whole_page(self):
         page = self.page()
