@@ -1,11 +1,10 @@
 # shellcheck shell=bash
 # For "deploy/quickstart --stack", which sources this file: runs an exporter on every node of the
 # throwaway cluster, and Debian's Prometheus and Alertmanager with deploy/prometheus on this
-# machine's loopback address. Uses children, records, fail and print_step of quickstart.
+# machine's loopback address. Uses children, cluster, nodes, records and the functions of quickstart.
 
 prometheus_url=http://127.0.0.1:9090
 alertmanager_url=http://127.0.0.1:9093
-stack_nodes=(1 2 3)
 stack_dir="" # what Prometheus and Alertmanager read and write
 
 stack_port() { # NODE
@@ -14,21 +13,17 @@ stack_port() { # NODE
 
 stack_ports() {
   local node
-  for node in "${stack_nodes[@]}"; do
+  for node in 1 2 3; do
     stack_port "$node"
   done
   echo "${prometheus_url##*:}" "${alertmanager_url##*:}"
 }
 
-start_stack() { # EXPORTER
+start_stack() {
   local node targets=()
-  for node in "${stack_nodes[@]}"; do
+  for node in "${nodes[@]:?}"; do
     mkdir "${records:?}/node$node"
-    deploy/lab exec "$node" "$1" --web.listen-address="127.0.0.1:$(stack_port "$node")" \
-      --storage.path="$records/node$node" &
-    children+=($!)
-    deploy/lab forward "$node" "$(stack_port "$node")" &
-    children+=($!)
+    start_exporter "$node" "$(stack_port "$node")" "$records/node$node"
     targets+=("127.0.0.1:$(stack_port "$node")")
   done
 
@@ -53,7 +48,7 @@ start_stack() { # EXPORTER
 print_stack_guide() {
   local node
   echo
-  for node in "${stack_nodes[@]}"; do
+  for node in "${nodes[@]}"; do
     echo "  Node $node's page:    http://127.0.0.1:$(stack_port "$node")/"
   done
   echo "  Prometheus:       $prometheus_url/alerts    alerts that fire or are pending"
@@ -62,13 +57,18 @@ print_stack_guide() {
   echo "Rules and inhibitions are as shipped, but Prometheus scrapes every 5 s. In another terminal,"
   echo "in $PWD:"
   echo
-  print_step "cut 3" "node 3 loses its network: CorosyncQuorumLost fires within a minute,"
-  print_step "" "and after two minutes CorosyncQuorumAtRisk for the other two nodes."
-  print_step "" "CorosyncMemberMissing follows a minute later, but is inhibited"
-  print_step "cut 2" "node 2 does, too: CorosyncClusterQuorumLost fires within a minute"
-  print_step "heal 2" "node 2 is back; after 'heal 3', all alerts end"
-  print_step "freeze 3" "its corosync hangs: CorosyncHung fires within a minute; 'thaw 3' ends it"
-  print_step "kill 2" "its corosync crashes: CorosyncDown fires after two minutes; 'start 2'"
+  if [[ ${cluster:?} == single-node ]]; then
+    print_step "lose-quorum" "CorosyncClusterQuorumLost fires within a minute"
+    print_step "regain-quorum" "the alert ends"
+  else
+    print_step "cut 3" "node 3 loses its network: CorosyncQuorumLost fires within a minute,"
+    print_step "" "and after two minutes CorosyncQuorumAtRisk for the other two nodes."
+    print_step "" "CorosyncMemberMissing follows a minute later, but is inhibited"
+    print_step "cut 2" "node 2 does, too: CorosyncClusterQuorumLost fires within a minute"
+    print_step "heal 2" "node 2 is back; after 'heal 3', all alerts end"
+    print_step "freeze 3" "its corosync hangs: CorosyncHung fires within a minute; 'thaw 3' ends it"
+    print_step "kill 2" "its corosync crashes: CorosyncDown fires after two minutes; 'start 2'"
+  fi
   echo
   echo "docs/alert-matrix.md lists more faults and their alerts. Ctrl-C stops everything."
   echo
@@ -80,11 +80,11 @@ prometheus_says() { # QUERY, which has a result if this is true
 }
 
 stack_is_good() {
-  local nodes=${#stack_nodes[@]}
+  local count=${#nodes[@]}
   missing="not all nodes are scraped"
-  prometheus_says "sum(up{job='corosync'}) == $nodes" || return
+  prometheus_says "sum(up{job='corosync'}) == $count" || return
   missing="the cluster is not quorate, or the recording rules are not loaded"
-  prometheus_says "cluster:corosync_quorate:min == 1 and cluster:corosync_members:max == $nodes" ||
+  prometheus_says "cluster:corosync_quorate:min == 1 and cluster:corosync_members:max == $count" ||
     return
   missing="the alerts are not loaded"
   curl --silent --max-time 5 "$prometheus_url/api/v1/rules?type=alert" |
@@ -100,10 +100,10 @@ check_stack() {
   local missing="" deadline=$((SECONDS + 60))
   until stack_is_good; do
     if ((SECONDS >= deadline)); then
-      deploy/lab status >&2
+      [[ $cluster != lab ]] || deploy/lab status >&2
       fail "$missing, after a minute"
     fi
     sleep 0.5
   done
-  echo "${#stack_nodes[@]} nodes are scraped and quorate, the rules are loaded, Alertmanager is ready"
+  echo "${#nodes[@]} of ${#nodes[@]} nodes are scraped and quorate, the rules are loaded, Alertmanager is ready"
 }
