@@ -9,7 +9,7 @@
 #   long              takes many minutes                                      tests/run --all
 
 if(COROSYNC_EXPORTER_BENCHMARKS OR COROSYNC_EXPORTER_TESTS)
-  add_subdirectory(cluster)
+  add_subdirectory(harness)
 endif()
 
 if(COROSYNC_EXPORTER_BENCHMARKS)
@@ -81,7 +81,7 @@ add_check(alerts_have_tests alerts ${PROJECT_SOURCE_DIR} --self-test-rules)
 set_tests_properties(compose_notices_faults alerts_have_tests PROPERTIES LABELS long TIMEOUT 3600)
 
 # CI itself must hide nothing.
-foreach(name IN ITEMS repetition summary workflows)
+foreach(name IN ITEMS judge repetition summary workflows)
   add_test(NAME ci_${name} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/ci/test_${name}.py)
   set_tests_properties(ci_${name} PROPERTIES LABELS static SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
 endforeach()

@@ -14,7 +14,7 @@ import tempfile
 import unittest
 
 sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / name)
-                for name in ('cluster', 'package', 'repository')]
+                for name in ('harness', 'package', 'repository')]
 
 import machine
 import namespaces

@@ -17,8 +17,8 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 BUILD = ROOT / os.environ.get('BENCHMARK_BUILD', 'build/bench')  # see build-in-release
 EXPORTER = BUILD / 'exporter' / 'corosync-exporter'
 
-sys.path.insert(0, str(ROOT / 'tests' / 'cluster'))
-os.environ['COROSYNC_EXPORTER'] = str(EXPORTER)  # for the modules of tests/cluster
+sys.path.insert(0, str(ROOT / 'tests' / 'harness'))
+os.environ['COROSYNC_EXPORTER'] = str(EXPORTER)  # for the modules of tests/harness
 
 # pylint: disable=wrong-import-position
 from lab import Lab  # noqa: E402

@@ -92,7 +92,7 @@ class SilentDevice(Condition):
 
     def begin(self):
         self._device = subprocess.Popen(
-            self.cluster.command(1, sys.executable, bench.ROOT / 'tests/cluster/fake_qdevice.py'),
+            self.cluster.command(1, sys.executable, bench.ROOT / 'tests/harness/fake_qdevice.py'),
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
     def lap(self, seconds):

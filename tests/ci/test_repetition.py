@@ -9,7 +9,7 @@ import sys
 import types
 import unittest
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'cluster'))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'harness'))
 
 import case
 from waiting import wait_until

@@ -9,6 +9,8 @@ import json
 import re
 import sys
 
+sys.path.insert(0, f'{sys.path[0]}/../harness')
+
 import case
 import lab
 from exposition import labels

@@ -9,6 +9,9 @@ docs/alert-matrix.md; test_alerts.py compares that table with the faults.
 import dataclasses
 import os
 import statistics
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import alert_table
 import case

@@ -7,12 +7,15 @@ Run it on an idle machine: beside a crowd, a client that pauses in its request m
 """
 
 import contextlib
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 from exporter import built
 from flood import DAWDLERS, HALF_A_HANDSHAKE, Flood
 from namespaces import Client
-from test_torture import TortureCase
+from torture_case import TortureCase
 from waiting import every
 
 CROWD_SIZE = 200  # connections of each kind

@@ -6,6 +6,9 @@ import os
 import re
 import shutil
 import subprocess
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import exporter

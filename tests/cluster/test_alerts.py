@@ -2,6 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests from the fault to the notification, for some faults with quick alerts. long_alerts.py has all."""
 
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
+
 import alert_table
 import case
 import faults

@@ -3,10 +3,14 @@
 """The checks of the configuration on real corosyncs: each check beside a configuration that it must not report,
 the configurations of the vendors' tools, and reloads."""
 
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
+
 import case
 import lone_corosync
-from lab import IS_COROSYNC_2, Status, corosync_conf
-from lone_corosync import findings
+from lab import IS_COROSYNC_2, corosync_conf
+from lone_corosync import LoneCase, findings
 from waiting import wait_until
 
 WATCHDOG = '--fencing.watchdog-timeout=60s'
@@ -21,24 +25,6 @@ def device(algorithm='ffsplit', host='10.77.0.100', **more):
 
 def conf(nodes, links=2, **changes):
     return corosync_conf(nodes, links, **changes)
-
-
-class LoneCase(case.ClusterCase):
-    """The other nodes of each configuration do not exist."""
-
-    NODES = 1
-    LINKS = 2
-
-    def setUp(self):
-        super().setUp()
-        self.lab.stop(1)
-
-    def found(self, text, *flags):
-        with lone_corosync.started(self.lab, 1, text) as status:
-            if not isinstance(status, Status) and 'crypto_cipher: aes' not in text and 'secauth: on' not in text:
-                return None  # corosync may be built without udpu and unencrypted traffic
-            self.assertIsInstance(status, Status, 'corosync must start')
-            return lone_corosync.findings_once(self.lab, 1, *flags)
 
 
 class EachCheck(LoneCase):

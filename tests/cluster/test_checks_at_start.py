@@ -6,6 +6,9 @@ configuration, and its exporter says what a restart will do. Node 2 is cut off, 
 import collections
 import itertools
 import random
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lone_corosync

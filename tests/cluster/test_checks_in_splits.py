@@ -10,9 +10,13 @@ import itertools
 import json
 import pathlib
 import subprocess
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lone_corosync
+import qdevice
 from lab import Status, corosync_conf
 from waiting import wait_until
 
@@ -69,7 +73,7 @@ class Sample(case.ClusterCase):
         ring = self.settled(sides[0]).ring
         for node in sides[0] if trial['gets_vote'] else ():
             device = ending.enter_context(subprocess.Popen(
-                self.lab.command(node, '/usr/bin/python3', HERE / 'fake_qdevice.py'),
+                self.lab.command(node, '/usr/bin/python3', qdevice.FAKE),
                 stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True))
             print('vote', ring, file=device.stdin, flush=True)
             self.assertEqual(device.stdout.readline(), 'ok\n')

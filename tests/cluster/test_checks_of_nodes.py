@@ -3,7 +3,10 @@
 """node_listed_twice and loopback_address, and what corosync does with such node lists."""
 
 import re
+import sys
 import time
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lone_corosync

@@ -3,6 +3,10 @@
 """Files with which two parts of a cluster can both have quorum: what the exporter says before a split, and what
 corosync does in it. test_checks_in_splits.py has many more."""
 
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
+
 import case
 from waiting import wait_until
 

@@ -7,8 +7,11 @@ needs an idle machine."""
 
 import os
 import signal
+import sys
 import time
 import unittest
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import clients

@@ -6,12 +6,14 @@ import signal
 import sys
 import time
 
+sys.path.insert(0, f'{sys.path[0]}/../harness')
+
 import case
 import clients
 import health
 import maintenance
 from stalls import Stopwatch
-from test_record import RecordCase
+from record_case import RecordCase
 from waiting import TimeLimitMissed, wait_until
 
 CLIENTS = 'corosync_ipc_clients'

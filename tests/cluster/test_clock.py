@@ -5,6 +5,9 @@ after a virtual machine was suspended. Displayed times follow the clock; duratio
 
 import datetime
 import re
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lab

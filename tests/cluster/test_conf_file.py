@@ -5,11 +5,14 @@ them. If corosync refuses a file, so does the exporter; if it starts, the file d
 
 import re
 import subprocess
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lone_corosync
 from lab import IS_COROSYNC_2, corosync_conf
-from test_checks import LoneCase
+from lone_corosync import LoneCase
 
 ABOUT_THE_FILE = {'will_not_start', 'restart_changes'}
 

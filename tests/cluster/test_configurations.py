@@ -2,6 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Unusual configurations: nodes without names, no quorum provider, and changes by a reload."""
 
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
+
 import case
 import lab
 from exposition import labels

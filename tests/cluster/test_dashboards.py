@@ -6,7 +6,10 @@ import dataclasses
 import json
 import pathlib
 import re
+import sys
 import time
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lab

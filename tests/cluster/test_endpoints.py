@@ -8,6 +8,9 @@ import pathlib
 import shutil
 import signal
 import subprocess
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import exporter

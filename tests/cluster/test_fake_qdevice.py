@@ -2,10 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """A fake quorum device: corosync does not announce its changes, and waits for it in every new ring."""
 
-import pathlib
 import subprocess
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
+import qdevice
 from waiting import every
 
 # The longest time that corosync waits for the device's vote on a new ring (by default 30 s). Meanwhile,
@@ -86,8 +89,7 @@ class FakeQdeviceTest(case.ClusterCase):
 
     def _start_device(self, node):
         """Starts the device. Returns a function that sends commands to it."""
-        program = pathlib.Path(__file__).parent / 'fake_qdevice.py'
-        device = subprocess.Popen(self.lab.command(node, '/usr/bin/python3', program),
+        device = subprocess.Popen(self.lab.command(node, '/usr/bin/python3', qdevice.FAKE),
                                   stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
         def stop():

@@ -2,7 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Corosync hangs: its connections stay open, but it does not answer."""
 
+import sys
 import time
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lab

@@ -8,7 +8,10 @@ none ends with a ring. If a request arrives that corosync may not read yet, coro
 
 import contextlib
 import math
+import sys
 import time
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 from exposition import Page

@@ -4,7 +4,10 @@
 
 import json
 import subprocess
+import sys
 import time
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import health

@@ -6,10 +6,12 @@ import pathlib
 import sys
 import time
 
+sys.path.insert(0, f'{sys.path[0]}/../harness')
+
 import case
 import resets
 from exposition import Page
-from test_record import RecordCase
+from record_case import RecordCase
 from waiting import wait_until
 
 sys.path.append(str(pathlib.Path(__file__).parents[1] / 'incidents'))

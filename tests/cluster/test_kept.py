@@ -8,7 +8,10 @@ import os
 import pathlib
 import shutil
 import subprocess
+import sys
 import time
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import namespaces

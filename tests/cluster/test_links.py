@@ -3,7 +3,10 @@
 """Two links between the nodes: cut, flapping, slow, added and removed; and transports without links."""
 
 import re
+import sys
 import unittest
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import health

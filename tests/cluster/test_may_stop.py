@@ -4,6 +4,9 @@
 
 import json
 import subprocess
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import exporter

@@ -3,6 +3,9 @@
 """Whether a node may stop if a real qnetd decides, and what corosync-quorumtool reports after the stop."""
 
 import subprocess
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lab

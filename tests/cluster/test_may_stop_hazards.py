@@ -3,6 +3,9 @@
 """Clusters that look sound from some nodes: the answer before a stop, and what corosync does after it."""
 
 import contextlib
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lab

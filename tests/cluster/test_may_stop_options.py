@@ -3,6 +3,9 @@
 """The same predictions as in test_may_stop.py, with each option of votequorum and with quorum devices."""
 
 import struct
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import qdevice

@@ -2,6 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """deploy/may-stop on a real cluster: whom it asks, and when it does not say yes."""
 
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
+
 import case
 import certificates
 import exporter

@@ -2,7 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Three nodes start, are killed, stopped, cut off and reconnected; and votes are changed manually."""
 
+import sys
 import unittest
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lab

@@ -5,7 +5,10 @@
 import functools
 import os
 import resource
+import sys
 import time
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lab

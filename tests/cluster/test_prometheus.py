@@ -3,6 +3,9 @@
 """Debian's Prometheus scrapes the exporter."""
 
 import subprocess
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 from prometheus import PrometheusCase

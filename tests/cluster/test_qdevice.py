@@ -6,6 +6,9 @@ If the two nodes are separated, it votes for one of them. Corosync does not anno
 """
 
 import json
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 from qdevice import CONF, SYNC_TIMEOUT_SECONDS, TOOLS, VOTE_SECONDS, Qdevice

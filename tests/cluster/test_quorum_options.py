@@ -2,6 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """The options of votequorum that let "quorate" mean something else than a majority."""
 
+import sys
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
+
 import case
 from waiting import wait_until
 

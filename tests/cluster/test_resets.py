@@ -2,12 +2,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """What real machines do around a reset: they boot with a wrong clock, return too early, and have watchdogs."""
 
+import sys
 import time
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import resets
 from put_clock import PutClock
-from test_record import NO_RESETS, RETRY_SECONDS, RecordCase, unix_time
+from record_case import NO_RESETS, RETRY_SECONDS, RecordCase, unix_time
 from waiting import wait_until
 
 BEHIND_SECONDS = 242 * 24 * 3600

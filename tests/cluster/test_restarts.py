@@ -7,7 +7,10 @@ COROSYNC_EXPORTER_SETTINGS selects them: SEED:COUNT (default 1:3), or all."""
 
 import os
 import random
+import sys
 import time
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lab

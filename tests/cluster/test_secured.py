@@ -10,9 +10,12 @@ import re
 import shutil
 import signal
 import subprocess
+import sys
 import textwrap
 import threading
 import unittest
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import exporter

@@ -7,8 +7,11 @@ missed it."""
 
 import json
 import pathlib
+import sys
 import tempfile
 import time
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lab

@@ -9,12 +9,15 @@ import pathlib
 import random
 import re
 import socket
+import sys
 import time
 
+sys.path.insert(0, f'{sys.path[0]}/../harness')
+
 import case
-from certificates import Authority
 from flood import HALF_A_REQUEST, Flood, client_hello
 from namespaces import Client
+from torture_case import TortureCase
 from waiting import every, wait_until
 
 # Prometheus's default timeout. If 500 incomplete requests got the threads in turn, a scrape would wait for 40 s.
@@ -125,30 +128,6 @@ NONSENSE = {
 ANSWER = re.compile(rb'HTTP/1\.1 (\d{3}) [ -~]+\r\n'
                     rb'((?:[A-Za-z0-9-]+: [ -~]*\r\n)+)\r\n'
                     rb'(.*)', re.DOTALL)
-
-
-class TortureCase(case.ClusterCase):
-    NODES = 1
-
-    @classmethod
-    def setUpClass(cls):
-        super().setUpClass()
-        cls.authority = Authority(cls.work / 'authority')
-        pair = cls.authority.issue('server')
-        cls.context = cls.authority.client_context()
-        cls.config = cls.work / 'web.yml'
-        cls.config.write_text(
-            f'tls_server_config: {{cert_file: {pair.certificate}, key_file: {pair.key}}}\n')
-
-    def start_secured_exporter(self, **how):
-        return self.start_exporter(1, f'--web.config.file={self.config}',
-                                   client=Client(tls=self.context), **how)
-
-    def lasting_descriptors(self, exporter):
-        """Their number once the exporter has made all its connections. One page may count a passing one, too."""
-        self.wait_until_read(exporter)
-        self.assert_agrees(exporter)
-        return min(exporter.page().value('process_open_fds') for _ in every(0.05, 0.3))
 
 
 class TortureTest(TortureCase):

@@ -6,7 +6,10 @@ import collections
 import os
 import re
 import signal
+import sys
 import time
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import health

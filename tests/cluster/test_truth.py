@@ -20,6 +20,8 @@ import random
 import sys
 import time
 
+sys.path.insert(0, f'{sys.path[0]}/../harness')
+
 import case
 import lab
 import unannounced

@@ -12,7 +12,7 @@ import subprocess
 import sys
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parent / 'cluster'))
+sys.path.insert(0, str(HERE.parent / 'harness'))
 
 import case  # noqa: E402
 import clients  # noqa: E402

@@ -14,7 +14,7 @@ import sys
 import tempfile
 import unittest
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'cluster'))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'harness'))
 
 import machine  # noqa: E402
 from certificates import Authority, bcrypt  # noqa: E402

@@ -4,8 +4,9 @@
 
 import sys
 
-import browser
-from test_status_page import PageCase, case
+sys.path.insert(0, f'{sys.path[0]}/../harness')
+
+from page_case import PageCase, main
 
 
 class ConfigurationCardTest(PageCase):
@@ -37,7 +38,4 @@ class ConfigurationCardTest(PageCase):
 
 
 if __name__ == '__main__':
-    if reason := browser.reason_to_skip():
-        print(f'skipped: {reason}')
-        sys.exit(case.SKIPPED)
-    case.main()
+    main()

@@ -4,13 +4,15 @@
 
 import sys
 
-import test_status_page
-from test_status_page import HOSTILE, browser, case, wait_until
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
-import resets  # from tests/cluster, which test_status_page puts on the path
+import case
+import resets
+from page_case import HOSTILE, PageCase, main
+from waiting import wait_until
 
 
-class ResetCardTest(test_status_page.PageCase):
+class ResetCardTest(PageCase):
     CONF = {'names': {3: HOSTILE}}
 
     def test_the_card_tells_what_came_before_the_reset(self):
@@ -45,7 +47,4 @@ class ResetCardTest(test_status_page.PageCase):
 
 
 if __name__ == '__main__':
-    if reason := browser.reason_to_skip():
-        print(f'skipped: {reason}')
-        sys.exit(case.SKIPPED)
-    case.main(*resets.TOOLS)
+    main(*resets.TOOLS)

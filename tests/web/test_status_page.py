@@ -4,62 +4,20 @@
 
 import functools
 import json
-import pathlib
 import re
 import sys
 import time
 
-HERE = pathlib.Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parent / 'cluster'))
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
-import browser  # noqa: E402
-import case  # noqa: E402
-import lab  # noqa: E402
-from certificates import bcrypt  # noqa: E402
-from waiting import every, wait_until  # noqa: E402
+import case
+import lab
+from certificates import bcrypt
+from page_case import FOLLOW_SECONDS, HOSTILE, PageCase, main
+from waiting import every, wait_until
 
-SCREENSHOTS = HERE.parents[1] / 'build' / 'screenshots'
-
-# The page sends a request every 2 s, and then shows the changes. On a busy machine, this takes longer.
-FOLLOW_SECONDS = 8
 # The page must send no request for this time.
 QUIET_SECONDS = 6
-
-HOSTILE = '<img src=x onerror=alert(1)>'
-
-
-class PageCase(case.ClusterCase):
-    @classmethod
-    def setUpClass(cls):
-        super().setUpClass()
-        SCREENSHOTS.mkdir(parents=True, exist_ok=True)
-        cls.browser = browser.Browser(cls.lab, 1)
-        cls.addClassCleanup(cls.browser.close)
-
-    def open(self, exporter, **how):
-        self.browser.open(f'http://127.0.0.1:{exporter.port}/', **how)
-
-    def verdict(self):
-        return self.browser.text('h1').upper()
-
-    def wait_for_page(self, condition, what, seconds=FOLLOW_SECONDS):
-        return wait_until(condition, seconds, f'the page: {what}')
-
-    def wait_for_verdict(self, exporter, verdict, seconds=case.NOTICE_SECONDS):
-        """Waits until the exporter's JSON has this verdict, and then until the page shows it."""
-        wait_until(lambda: exporter.status()['verdict'] == verdict, seconds,
-                   f'the verdict in the JSON is {verdict}')
-        words = verdict.upper().replace('_', ' ')
-        self.wait_for_page(lambda: self.verdict() == words, f'shows {words}')
-
-    def shot(self, name, whole=True):
-        """Takes a screenshot, and checks that no content is wider than its card."""
-        self.browser.screenshot(SCREENSHOTS / f'{name}.png', whole)
-        self.assertEqual(self.browser.evaluate('''[...document.querySelectorAll(".card")]
-            .filter((card) => card.scrollWidth > card.clientWidth).map((card) => card.className)'''), [])
-
-    def assert_no_fault(self):
-        self.assertEqual(self.browser.faults(), [])
 
 
 class UnsettledPageTest(PageCase):
@@ -313,7 +271,4 @@ class HostileNameTest(PageCase):
 
 
 if __name__ == '__main__':
-    if reason := browser.reason_to_skip():
-        print(f'skipped: {reason}')
-        sys.exit(case.SKIPPED)
-    case.main('iptables')
+    main('iptables')

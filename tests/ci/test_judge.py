@@ -4,8 +4,11 @@
 
 import dataclasses
 import datetime
+import sys
 import tempfile
 import unittest
+
+sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 from judge import Fate, Judge, Said, Settings, Span
 from look import Look

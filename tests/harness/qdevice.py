@@ -1,11 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """A real quorum device for a lab: corosync-qnetd outside of the nodes, and corosync-qdevice on each."""
 
+import pathlib
 import subprocess
 
 from waiting import wait_until
 
 TOOLS = ('corosync-qnetd', 'corosync-qdevice')
+
+FAKE = pathlib.Path(__file__).with_name('fake_qdevice.py')
 
 ARBITER = '10.77.0.100'
 

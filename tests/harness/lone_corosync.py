@@ -6,8 +6,10 @@ import pathlib
 import shutil
 import subprocess
 
+import case
 import exporter
 from exposition import Page
+from lab import Status
 from waiting import wait_until
 
 START_SECONDS = 20
@@ -50,3 +52,21 @@ def findings_once(lab, node, *flags):
         said = lab.run(node, exporter.program(), '--once', *flags)
         return said if said and 'corosync_votequorum_flag' in said and 'corosync_cluster_info' in said else None
     return findings(Page(wait_until(page, START_SECONDS, '--once has read the votes and the configuration')))
+
+
+class LoneCase(case.ClusterCase):
+    """The other nodes of each configuration do not exist."""
+
+    NODES = 1
+    LINKS = 2
+
+    def setUp(self):
+        super().setUp()
+        self.lab.stop(1)
+
+    def found(self, text, *flags):
+        with started(self.lab, 1, text) as status:
+            if not isinstance(status, Status) and 'crypto_cipher: aes' not in text and 'secauth: on' not in text:
+                return None  # corosync may be built without udpu and unencrypted traffic
+            self.assertIsInstance(status, Status, 'corosync must start')
+            return findings_once(self.lab, 1, *flags)

@@ -413,39 +413,32 @@ class Result(unittest.TextTestResult):
             self.stream.writeln(f'    {time.monotonic() - self._start:.1f} s')
 
 
-def _reason_to_skip(tools):
-    if os.geteuid() != 0:
-        return 'a cluster of network namespaces needs root'
-    for tool in (*TOOLS, *tools):
-        if not shutil.which(tool):
-            return f'{tool} is not installed'
-    if not lab.PROGRAM.exists():
-        return f'{lab.PROGRAM} is missing'
-    refused = subprocess.run(['unshare', '--mount', '--net', '--propagation', 'unchanged', 'true'],
-                             capture_output=True, text=True)
-    if refused.returncode != 0:
-        return f'this machine refuses namespaces: {refused.stderr.strip()}'
-    return None
+def skip_without_lab():
+    probe = subprocess.run([lab.PROGRAM, 'probe'], capture_output=True, text=True)
+    if probe.returncode != 0:
+        skip(probe.stderr.strip().removeprefix('lab: '))
 
 
-def _skip(reason):
+def skip(reason):
     print(f'skipped: {reason}')
     sys.exit(SKIPPED)
 
 
 def main(*tools, https=False, built=()):
     """Runs the tests of the calling file. `tools` are the programs that it needs in addition to corosync's
-    tools, `built` the compiled programs of tests/cluster."""
+    tools, `built` the compiled programs of tests/harness."""
     os.environ['PATH'] += ':/usr/sbin:/sbin'
-    if reason := _reason_to_skip(tools):
-        _skip(reason)
+    skip_without_lab()
+    for tool in (*TOOLS, *tools):
+        if not shutil.which(tool):
+            skip(f'{tool} is not installed')
     if not exporter.program().exists():
         sys.exit(f'{exporter.program()} is missing; COROSYNC_EXPORTER can name another program to test')
     for name in built:
         if not exporter.built(name).exists():
-            _skip(f'{name} was not built; deploy/packages test installs what it needs')
+            skip(f'{name} was not built; deploy/packages test installs what it needs')
     if https and not exporter.serves_https():
-        _skip(f"{exporter.program()} has the system's HTTP library, without TLS; deploy/civetweb "
+        skip(f"{exporter.program()} has the system's HTTP library, without TLS; deploy/civetweb "
               'fetches one to build')
 
     # SIGTERM then acts like Ctrl-C, so the cleanup takes the clusters down.

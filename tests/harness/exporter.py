@@ -37,17 +37,17 @@ def program():
 
 
 def built(name):
-    """The path of a compiled program of tests/cluster, from the build of the program. If no program was
+    """The path of a compiled program of tests/harness, from the build of the program. If no program was
     chosen, also from another build."""
     builds = [program().parents[1]]
     if not os.environ.get('COROSYNC_EXPORTER'):
         builds += [_ROOT / 'build' / preset for preset in ('check', 'bench')]
-    paths = [build / 'tests' / 'cluster' / name for build in builds]
+    paths = [build / 'tests' / 'harness' / name for build in builds]
     return next((path for path in paths if path.exists()), paths[0])
 
 
 def preload(library, **variables):
-    """The prefix for a command line that loads a library of tests/cluster into the process first."""
+    """The prefix for a command line that loads a library of tests/harness into the process first."""
     # LD_PRELOAD cannot name a path with a space.
     path = ':'.join(filter(None, (str(built(library).parent), os.environ.get('LD_LIBRARY_PATH'))))
     # AddressSanitizer refuses to start if another library is loaded first. These are harmless.
