@@ -76,7 +76,8 @@ def side_by_side(actions):
 def cluster(nodes=3, links=1, **conf):
     """A complete real cluster; for `conf`, see lab.corosync_conf."""
     with tempfile.TemporaryDirectory() as directory:
-        made = Lab(pathlib.Path(directory) / 'lab', nodes=nodes, links=links, **conf)
+        made = Lab(pathlib.Path(directory) / 'lab', nodes=nodes, links=links, waits=False, realtime=True,
+                   log_to_stderr=False, log_to_file=True, **conf)
         made.directory.parent.mkdir(exist_ok=True)
         try:
             made.up()

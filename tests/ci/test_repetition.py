@@ -12,7 +12,7 @@ import unittest
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'harness'))
 
 import case
-from waiting import wait_until
+from waiting import TimeLimitMissed, wait_until
 
 
 def outcome(body, stall=1, failing_runs=1):
@@ -42,8 +42,8 @@ def waits_in_vain(_):
     wait_until(lambda: False, 0, 'it happens')
 
 
-def is_slow(test):
-    test.assert_in_time(2, 1, 'a scrape')
+def is_slow(_):
+    raise TimeLimitMissed('a scrape')
 
 
 def is_slow_in_a_subtest(test):

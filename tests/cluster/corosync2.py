@@ -45,11 +45,11 @@ class RingsTest(case.ClusterCase):
 
     def test_a_cut_ring_is_faulty_until_it_works_again(self):
         exporter = self.start_connected_exporter(1, OFTEN)
-        page = self.wait_for(exporter, 'corosync_rrp_ring_faulty', 0, ring='1')
+        page = exporter.wait_for('corosync_rrp_ring_faulty', 0, ring='1')
         self.assertEqual(findings(page), set())
 
         self.lab.cut(3, 1)
-        page = self.wait_for(exporter, 'corosync_rrp_ring_faulty', 1, RING_SECONDS, ring='1')
+        page = exporter.wait_for('corosync_rrp_ring_faulty', 1, RING_SECONDS, ring='1')
         self.assertEqual(self.lab.faulty_rings(1), {0: False, 1: True})
         self.assertEqual(page.value('corosync_rrp_ring_faulty', ring='0'), 0)
         self.assertEqual(page.value('corosync_members'), 3)
@@ -57,7 +57,7 @@ class RingsTest(case.ClusterCase):
         self.assertIn('Ring 1 is faulty', exporter.get('/').body)
 
         self.lab.heal(3)
-        self.wait_for(exporter, 'corosync_rrp_ring_faulty', 0, RING_SECONDS, ring='1')
+        exporter.wait_for('corosync_rrp_ring_faulty', 0, RING_SECONDS, ring='1')
         self.assertEqual(warnings(exporter), [])
         self.assertEqual([kind for kind in events(exporter) if 'ring_' in kind], ['ring_recovered', 'ring_faulty'])
 
@@ -81,10 +81,10 @@ class DefaultsTest(case.ClusterCase):
     def test_a_frozen_node_that_thaws_has_left_and_joined_on_both_sides(self):
         exporters = {node: self.start_connected_exporter(node, OFTEN) for node in (1, 3)}
         self.lab.freeze(3)
-        self.wait_for(exporters[1], 'corosync_members', 2)
+        exporters[1].wait_for('corosync_members', 2)
         self.lab.thaw(3)
-        self.wait_for(exporters[1], 'corosync_members', 3)
-        self.wait_for(exporters[3], 'corosync_scheduling_pauses_total', 1)
+        exporters[1].wait_for('corosync_members', 3)
+        exporters[3].wait_for('corosync_scheduling_pauses_total', 1)
 
         for node, other in ((1, 3), (3, 1)):
             page = self.assert_agrees(exporters[node])
@@ -118,13 +118,13 @@ class ReloadTest(case.ClusterCase):
         pid = self.lab.pid(1)
         self.lab.reload(self.lab.conf(totem={'token': 2000}))
 
-        page = self.wait_for(exporter, 'corosync_config_token_timeout_seconds', 2.65)
+        page = exporter.wait_for('corosync_config_token_timeout_seconds', 2.65)
         self.assertNotIn('corosync_config_last_reload_successful', page.families())
         self.assertEqual(self.lab.pid(1), pid)
 
         (self.lab.etc(1) / 'corosync.conf').write_text('totem {\n')
         self.assertIsNone(self.lab.run(1, 'corosync-cfgtool', '-R'))
-        self.wait_for(exporter, 'corosync_config_last_reload_successful', 0)
+        exporter.wait_for('corosync_config_last_reload_successful', 0)
         self.assertEqual([kind for kind in events(exporter) if 'reload' in kind], ['reload_failed', 'reloaded'])
 
 
@@ -141,7 +141,7 @@ class MayStopTest(MaintenanceCase):
         (self.lab.etc(1) / 'corosync.conf').write_text(self.lab.conf().rstrip()[:-1])
         self.assertIn('Missing closing brace', self.wait_for_script(1, ['--strict', '--local'], 3))
         self.lab.run(1, 'corosync-cfgtool', '-R')
-        self.wait_for(self.exporters[1], 'corosync_config_last_reload_successful', 0)
+        self.exporters[1].wait_for('corosync_config_last_reload_successful', 0)
         self.assertIn('last reload of corosync.conf failed on', self.wait_for_script(2, ['--strict', 'node1'], 3))
 
         self.lab.reload(self.lab.conf(totem={'config_version': 2}), others={1: self.lab.conf()})
@@ -159,7 +159,7 @@ class WithoutNodeIdsTest(case.ClusterCase):
         self.lab.start(1)
         exporter = self.start_exporter(1)
 
-        page = self.wait_for(exporter, 'corosync_local_node_id', self.own_id())
+        page = exporter.wait_for('corosync_local_node_id', self.own_id())
         self.assertEqual(page.series('corosync_node_member'),
                          {labels(node_id=self.own_id() + node - 1, node=f'node{node}'): node == 1
                           for node in self.lab.nodes})

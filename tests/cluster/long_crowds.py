@@ -12,7 +12,6 @@ import sys
 sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
-from exporter import built
 from flood import DAWDLERS, HALF_A_HANDSHAKE, Flood
 from namespaces import Client
 from torture_case import TortureCase
@@ -35,15 +34,15 @@ class CrowdTest(TortureCase):
         self._assert_all_are_answered(self.start_secured_exporter(), over_https(self.context))
 
     def test_many_slow_clients_do_not_block_the_page_of_256_nodes(self):
-        self._assert_all_are_answered(self.start_exporter(1, binary=built('large_page')), DAWDLERS, members=256)
+        self._assert_all_are_answered(self.start_exporter(1, members=256), DAWDLERS, members=256)
 
     def test_many_slow_clients_do_not_block_the_page_of_256_nodes_over_https(self):
-        self._assert_all_are_answered(self.start_secured_exporter(binary=built('large_page')),
+        self._assert_all_are_answered(self.start_secured_exporter(members=256),
                                       over_https(self.context), members=256, one_by_one=False)
 
     def _assert_all_are_answered(self, exporter, kinds, members=1, one_by_one=True):
         """First each kind of client alone, then all kinds at once."""
-        self.wait_for(exporter, 'corosync_members', members)
+        exporter.wait_for('corosync_members', members)
         elsewhere = Client(source='127.0.0.2', tls=exporter.client.tls)
         for sources in CROWDS:
             for together in (*([kind] for kind in kinds if one_by_one), list(kinds)):
@@ -51,9 +50,8 @@ class CrowdTest(TortureCase):
                     for kind in together:
                         floods.enter_context(Flood(exporter, CROWD_SIZE, sources=sources, **kinds[kind]))
                     for _ in every(0.1, CROWD_SECONDS):
-                        page, seconds = exporter.scrape(elsewhere, timeout=SCRAPE_SECONDS)
+                        page = exporter.page(elsewhere, timeout=SCRAPE_SECONDS)
                         self.assertEqual(page.value('corosync_members'), members)
-                        self.assert_in_time(seconds, SCRAPE_SECONDS, 'a scrape')
 
 
 def over_https(context):

@@ -3,16 +3,14 @@
 """The exporter runs as a user without access to corosync, and gets access later."""
 
 import os
-import re
 import shutil
-import subprocess
 import sys
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import exporter
-from waiting import wait_until
+from waiting import run, wait_until
 
 # A standard account without access to corosync.
 NOBODY = 65534
@@ -43,9 +41,10 @@ class AccessTest(case.ClusterCase):
         self.assertIn('CS_ERR_ACCESS', call)
         self.assertEqual(self._refusals(refused), 1, 'it does not retry at once')
 
-        advice = re.search('run as root: (.*)"', refused.log()).group(1)
+        advice = refused.wait_for_log('run as root: (.*)"')[1]
         self.assertIsNotNone(self.lab.run(1, 'sh', '-c', advice), advice)
-        page = self.assert_agrees(refused, GRANTED_SECONDS)
+        refused.wait_for('corosync_up', 1, GRANTED_SECONDS)
+        page = self.assert_agrees(refused)
         self.assertLessEqual(self._refusals(refused), 2)
         self.assertEqual(page.value('corosync_exporter_connects_total'), 1)
 
@@ -71,8 +70,7 @@ class AccessTest(case.ClusterCase):
         self.assertNotIn('corosync_exporter_connect_blocked', started.page().families())
 
     def _assert_blocked(self, blocked, reason):
-        wait_until(lambda: blocked.page().find('corosync_exporter_connect_blocked', reason=reason) == 1, 5,
-                   f'the reason is {reason}')
+        blocked.wait_for('corosync_exporter_connect_blocked', 1, reason=reason)
         self.assert_unknown(blocked.page())
         self.assertIn('runbook#corosyncreadingfails', blocked.get('/').body)
 
@@ -81,10 +79,9 @@ class AccessTest(case.ClusterCase):
         for threads, error in ((1, 'cannot start a thread: '),
                                (10, 'the thread that accepts connections does not start')):
             with self.subTest(threads=threads):
-                done = subprocess.run(
+                done = run(
                     ['prlimit', f'--nproc={threads}', 'setpriv', f'--reuid={LONER}', '--clear-groups',
-                     program, '--web.listen-address=127.0.0.1:0'],
-                    capture_output=True, text=True, timeout=60)
+                     program, '--web.listen-address=127.0.0.1:0'])
                 self.assertEqual(done.returncode, 1, done.stderr)
                 self.assertIn(error, done.stderr)
 

@@ -72,9 +72,7 @@ class EachCheck(LoneCase):
         self.assertEqual(self.found(slow, WATCHDOG, '--config.ignore-check=single_link'),
                          {'slower_than_watchdog': 'warning'})
 
-
-class Defaults(LoneCase):
-    def test_writing_them_into_the_file_changes_no_finding(self):
+    def test_writing_defaults_into_the_file_changes_no_finding(self):
         token = {'token': None}
         with lone_corosync.started(self.lab, 1, conf(2, totem=token)):
             default_token = int(self.lab.cmap(1)['runtime.config.totem.token'])  # it differs between versions
@@ -100,11 +98,10 @@ class Defaults(LoneCase):
         self.assertEqual(seen, {'consensus_too_short', 'last_man_standing_unsafe', 'expected_votes_too_low',
                                 'device_does_not_fit'})
 
+    # --- the vendors' tools ---
 
-class Vendors(LoneCase):
-    """The values are those of pve-cluster's Corosync.pm and pvecm.pm, of pcs's config_facade.py, and of crmsh's
-    corosync.py, qdevice.py and profiles.yml."""
-
+    # The values are those of pve-cluster's Corosync.pm and pvecm.pm, of pcs's config_facade.py, and of crmsh's
+    # corosync.py, qdevice.py and profiles.yml.
     CRMSH = {'token': 5000, 'join': 60, 'max_messages': 20, 'token_retransmits_before_loss_const': 10}
 
     def assert_no_warning(self, totem, *flags, two_node=True, expected_votes=False):
@@ -163,14 +160,10 @@ class Vendors(LoneCase):
 
 class Reloads(case.ClusterCase):
     LINKS = 2
-    POLL_SECONDS = 1
-
-    def start(self):
-        return self.start_connected_exporter(1, f'--corosync.poll-interval={self.POLL_SECONDS}s')
 
     def assert_finds(self, exporter, expected):
-        """Within one poll, and the time for its reading. The JSON and the page must agree."""
-        wait_until(lambda: findings(exporter.page()) == expected, self.POLL_SECONDS + 0.5, f'it finds {expected}')
+        """The JSON and the page must agree."""
+        wait_until(lambda: findings(exporter.page()) == expected, case.NOTICE_SECONDS, f'it finds {expected}')
         listed = exporter.status()['configuration']['findings']
         self.assertEqual({finding['check']: finding['severity'] for finding in listed}, expected)
         page = exporter.get('/').body
@@ -179,7 +172,7 @@ class Reloads(case.ClusterCase):
             self.assertIn(f"<code>{finding['check']}</code>", page)
 
     def test_findings_come_and_go_with_a_reload(self):
-        exporter = self.start()
+        exporter = self.start_connected_exporter(1)
         self.assert_finds(exporter, {})
         self.lab.reload(self.lab.conf(quorum={'last_man_standing': 1, 'wait_for_all': 1}, device=device('lms')))
         # A reload applies neither of the two options.
@@ -188,14 +181,12 @@ class Reloads(case.ClusterCase):
         self.assert_finds(exporter, {})
 
     def test_two_node_with_three_nodes_leaves_both_sides_of_a_split_quorate(self):
-        exporter = self.start()
+        exporter = self.start_connected_exporter(1)
         self.lab.reload(self.lab.conf(quorum={'two_node': 1}))
         self.assert_finds(exporter, {'two_node_with_more_nodes': 'warning'})
         self.lab.cut(1)
-        wait_until(lambda: [self.lab.status(node).members for node in (1, 2)] == [1, 2], case.RETURN_SECONDS,
-                   'the cluster has split', pause=0.25)
         self.assertEqual([self.lab.status(node).quorate for node in (1, 2)], [True, True])
-        self.wait_until_read(exporter)
+        exporter.wait_until_ready()
         self.assert_finds(exporter, {'two_node_with_more_nodes': 'warning'})
 
     def test_a_rejected_reload_raises_no_false_finding(self):
@@ -203,16 +194,16 @@ class Reloads(case.ClusterCase):
             self.skipTest('corosync 2 rejects no value of a reload')
         # Corosync removes the keys of the second link before it rejects the consensus timeout, which is less
         # than the join timeout.
-        exporter = self.start()
+        exporter = self.start_connected_exporter(1)
         file = self.lab.etc(1) / 'corosync.conf'
         file.write_text(conf(3, links=1, totem={'join': 500, 'consensus': 400}))
         self.lab.run(1, 'corosync-cfgtool', '-R')
         self.assertNotIn('nodelist.node.0.ring1_addr', self.lab.cmap(1))
-        wait_until(lambda: not exporter.status()['configuration']['complete'], case.POLL_SECONDS, 'it has noticed')
+        wait_until(lambda: not exporter.status()['configuration']['complete'], case.NOTICE_SECONDS, 'it has noticed')
         # Both are about the file. There is no single_link.
         self.assert_finds(exporter, {'will_not_start': 'warning', 'restart_changes': 'warning'})
         self.lab.reload(self.lab.conf())
-        wait_until(lambda: exporter.status()['configuration']['complete'], case.POLL_SECONDS, 'it checks again')
+        wait_until(lambda: exporter.status()['configuration']['complete'], case.NOTICE_SECONDS, 'it checks again')
 
 
 class UntilRestart(case.ClusterCase):

@@ -88,7 +88,7 @@ class AtStart(case.ClusterCase):
                 conf = corosync_conf(nodes, totem={'config_version': version}, **changes)
                 self.reload(conf)
                 outcome = self.outcome_of_a_start(conf, changes['quorum'])
-                self.wait_for(exporter, 'corosync_config_version', version)
+                exporter.wait_for('corosync_config_version', version)
                 self.assert_finds(exporter, outcome)
                 outcomes.update(outcome or {'starts'})
         print(dict(outcomes), end=' ')

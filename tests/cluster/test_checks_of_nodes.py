@@ -4,14 +4,13 @@
 
 import re
 import sys
-import time
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lone_corosync
 from lab import IS_COROSYNC_2, corosync_conf, entry_of
-from waiting import wait_until
+from waiting import every, wait_until
 
 OFTEN = '--corosync.poll-interval=200ms'
 BAD_CONFIGURATION = 8  # corosync's exit status
@@ -88,11 +87,11 @@ class IdTwice(CopyCase):
         conf = self.reload_with_copy()
         said = self.assert_says(exporter, 'node_listed_twice', 'not start again, because the node list has the id 4')
         self.assertIn('A reload may cut off node 4', said)
-        self.lab.stop(2)
+        self.lab.stop(2, wait=False)  # the others may form no ring any more
         with lone_corosync.started(self.lab, 2, conf) as status:
             self.assertEqual(status, BAD_CONFIGURATION)
         if not IS_COROSYNC_2:  # it hangs in that reload
-            self.lab.reload(self.lab.conf())
+            self.lab.reload(self.lab.conf(), wait=False)
             wait_until(lambda: self.lab.status(4).members == 1, case.RETURN_SECONDS, 'node 4 is alone', pause=0.25)
 
 
@@ -111,13 +110,12 @@ class Loopback(NodeListCase):
 
     def test_no_cluster_forms_until_etc_hosts_has_the_real_address(self):
         with self.started(self.lab.conf(), self.ADDRESS):
-            begun = time.monotonic()
             for flags in ((), ('--no-collector.totem', '--no-collector.links')):
                 said = self.assert_says(self.start_exporter(1, *flags), 'loopback_address',
                                         f'Link 0 of node1 has the loopback address {self.ADDRESS}')
                 self.assertIn('/etc/hosts', said)
-            time.sleep(max(0, begun + 5 - time.monotonic()))  # a ring forms in about 2 s
-            self.assertEqual(self.lab.status(1).members, 1)
+            for _ in every(1, 5):  # a ring forms in about 2 s
+                self.assertEqual(self.lab.status(1).members, 1)
         with self.started(self.lab.conf(), '10.77.0.1'):
             wait_until(lambda: self.lab.status(1).members == 2, case.RETURN_SECONDS, 'the cluster forms', pause=0.25)
             self.assertNotIn('warning', lone_corosync.findings_once(self.lab, 1).values())

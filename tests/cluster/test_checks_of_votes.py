@@ -35,7 +35,6 @@ class SplitCase(case.ClusterCase):
     def restart_first_node(self):
         self.lab.kill(1)
         self.lab.start(1)
-        wait_until(lambda: self.lab.status(1), case.RETURN_SECONDS, 'node 1 answers')
 
 
 class ExpectedVotes(SplitCase):

@@ -8,7 +8,6 @@ needs an idle machine."""
 import os
 import signal
 import sys
-import time
 import unittest
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
@@ -16,7 +15,7 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 import case
 import clients
 import lab
-from waiting import wait_until
+from waiting import every, wait_until
 
 QUEUED = 'corosync_ipc_queued_messages'
 LONGER = float(os.environ.get('COROSYNC_EXPORTER_RESTLESS_SECONDS', 0))
@@ -36,7 +35,8 @@ class ClientQueuesTest(clients.Clients, case.ClusterCase):
         sender = self.send(2, 200, 4000)
         wait_until(lambda: exporter.page().find(QUEUED, process=HOSTILE), 3 * case.READ_SECONDS, 'the queue is shown')
         sender.stop()
-        time.sleep(LONGER)
+        for _ in every(1, LONGER):
+            self.assertEqual(self.lab.pid(1), corosync)
         for client in restless:
             self.assertIsNone(client.poll())
             client.kill()
@@ -47,8 +47,9 @@ class ClientQueuesTest(clients.Clients, case.ClusterCase):
             queued, = (int(keys[key]) for key in keys if key.endswith('.queued'))
             return exporter.page().find(QUEUED, process=HOSTILE) == queued
         wait_until(agrees, case.READ_SECONDS, "the queue is corosync's")
-        self.assertEqual([HOSTILE in warning for warning in clients.warnings(exporter)], [False, True])
-        self.assertEqual([HOSTILE in warning for warning in clients.warnings(unlisted)], [False])
+        for each, named in ((exporter, [False, True]), (unlisted, [False])):
+            wait_until(lambda: [HOSTILE in warning for warning in clients.warnings(each)] == named, case.READ_SECONDS,
+                       f'these warnings name the client: {named}')
         self.assertNotIn(QUEUED, unlisted.page().families())
         page = exporter.get('/').body
         self.assertIn('runbook#corosyncclientstuck', page)
@@ -69,8 +70,8 @@ class DatagramTest(clients.Clients, case.ClusterCase):
     def test_clients_are_counted_but_their_reads_are_unknown(self):
         self.reader(1)
         exporter = self.start_connected_exporter(1, '--corosync.poll-interval=1s')
-        self.wait_for(exporter, 'corosync_ipc_clients', 0, service='cfg')
-        self.assertEqual(exporter.page().value('corosync_ipc_clients', service='cpg'), 1)
+        exporter.wait_for('corosync_ipc_clients', 0, service='cfg')
+        exporter.wait_for('corosync_ipc_clients', 1, service='cpg')
         self.assertNotIn('corosync_ipc_unread_seconds', exporter.page().families())
 
 

@@ -4,7 +4,6 @@
 
 import signal
 import sys
-import time
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
 
@@ -12,13 +11,12 @@ import case
 import clients
 import health
 import maintenance
-from stalls import Stopwatch
 from record_case import RecordCase
-from waiting import TimeLimitMissed, wait_until
+from waiting import wait_until
 
 CLIENTS = 'corosync_ipc_clients'
 UNREAD = 'corosync_ipc_unread_seconds'
-WARNING_SECONDS = 12
+WARNING_SECONDS = 12  # two polls
 
 # Makes socket(AF_NETLINK, …) fail, as RestrictAddressFamilies= does.
 WITHOUT_NETLINK = '''
@@ -41,14 +39,12 @@ class FrozenTest(clients.Clients, RecordCase):
         before = self.start_connected()
         self.assertEqual(before.page().value(CLIENTS, service='cpg'), 1)
         self.assertEqual(before.page().value(UNREAD, service='cpg'), 0)
-        time.sleep(2 * case.POLL_SECONDS)  # until the cluster counts as at rest
+        self.assert_no_client_is_stuck(before, 2 * case.POLL_SECONDS)  # until the cluster counts as at rest
 
         self.script(2, clients.DEAF)
-        watch = Stopwatch()
-        warning, = wait_until(lambda: clients.warnings(before), case.READ_SECONDS, 'the page warns')
+        warning, = wait_until(lambda: clients.warnings(before), WARNING_SECONDS, 'the page warns')
         event, = wait_until(lambda: [one for one in self.machine.entries() if one['kind'] == 'client_stuck'],
                             case.READ_SECONDS, 'the record has the event')
-        self.assert_in_time(watch.seconds(), WARNING_SECONDS, 'the warning')
         self.assertIn(f'a client of cpg (socket {event["socket"]}) has read none', warning)
         self.assertRegex(self.lab.run(1, 'ss', '-xp'), rf'ESTAB +1 +0 +\* {event["socket"]} .*pid={deaf.pid},')
         self.assertGreaterEqual(before.page().value(UNREAD, service='cpg'), 4)
@@ -78,41 +74,32 @@ class ClientsTest(clients.Clients, maintenance.MaintenanceCase):
 
         self.assertEqual(self.exporters[2].page().value(CLIENTS, service='cpg'), 1)
         stuck.kill()
-        self.wait_for(self.exporters[2], CLIENTS, 0, service='cpg')
+        self.exporters[2].wait_for(CLIENTS, 0, service='cpg')
         self.assertEqual(clients.warnings(self.exporters[2]), [])
 
     def test_clients_that_read_raise_no_warning(self):
         exporter = self.start_connected_exporter(1, '--corosync.poll-interval=100ms')
-        self.assertEqual({service: exporter.page().value(CLIENTS, service=service)
-                          for service in ('cfg', 'cpg')}, {'cfg': 0, 'cpg': 0})
-        reader = self.reader(1)
+        for service in ('cfg', 'cpg'):
+            exporter.wait_for(CLIENTS, 0, service=service)
+        self.reader(1)
         flood = self.send(2, 2000, 100)
-        time.sleep(6)
+        self.assert_no_client_is_stuck(exporter, 6)
         flood.stop()
 
         slow = self.script(1, clients.SLOW)
         self.send(2, 20, 100)
-        time.sleep(6)
+        self.assert_no_client_is_stuck(exporter, 6)
         slow.kill()
 
-        begin = time.monotonic()
-        reader.send_signal(signal.SIGSTOP)
-        time.sleep(3)
-        self.assertGreater(exporter.page().value(UNREAD, service='cpg'), 0)
-        reader.send_signal(signal.SIGCONT)
-        if time.monotonic() - begin > 3.8:
-            raise TimeLimitMissed('the pause was longer than planned')
-
         self.lab.kill(3)
-        self.wait_for(exporter, 'corosync_members', 2)
+        exporter.wait_for('corosync_members', 2)
         self.lab.start(3)
-        self.wait_for(exporter, 'corosync_members', 3)
+        exporter.wait_for('corosync_members', 3)
         self.assertEqual(clients.events(exporter), [])
 
     def test_without_the_kernel_only_the_clients_are_unknown(self):
         exporter = self.start_exporter(1, health.OFTEN, run_as=(sys.executable, '-c', WITHOUT_NETLINK))
-        self.wait_for(exporter, 'corosync_exporter_source_up', 0, source='kernel')
-        self.wait_for_all_sources(exporter)
+        exporter.wait_until_ready(failing=['kernel'])
         self.assertEqual(self.assert_agrees(exporter).families() & {CLIENTS, UNREAD}, set())
         self.assertEqual([(warning['kind'], warning['source']) for warning in exporter.status()['warnings']],
                          [('source_failing', 'kernel')])

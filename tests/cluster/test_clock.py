@@ -23,11 +23,10 @@ LOOK_SECONDS = 1
 class ClockTest(case.ClusterCase):
     def test_displayed_times_follow_the_present_clock(self):
         clock = PutClock(self.work / 'clock')
-        exporter = self.start_exporter(3, run_as=clock.prefix())
-        self.assert_agrees(exporter)
+        exporter = self.start_connected_exporter(3, run_as=clock.prefix())
         position = self.lab.log_end(3)
         self.lab.cut(3)
-        self.wait_for(exporter, 'corosync_quorate', 0)
+        exporter.wait_for('corosync_quorate', 0)
         ((lost_at, _),) = lab.verdicts(self.lab.log(3, position))
         self.assert_shows(exporter, clock, lost_at)
 

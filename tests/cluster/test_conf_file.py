@@ -11,10 +11,13 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lone_corosync
-from lab import IS_COROSYNC_2, corosync_conf
+from lab import IS_COROSYNC_2, Status, corosync_conf
 from lone_corosync import LoneCase
 
 ABOUT_THE_FILE = {'will_not_start', 'restart_changes'}
+
+# By default they follow from the token. Debian 13's knet takes no timeout below 200 ms, which `corosync -t` cannot see.
+KNET_TIMEOUTS = 'interface {\nlinknumber: 0\nknet_ping_interval: 200\nknet_ping_timeout: 400\n}'
 
 
 def variants(conf):
@@ -62,7 +65,7 @@ def variants(conf):
         'a short timeout': in_totem('join: 10'),
         'a token in seconds': changed('token: 1000', 'token: 10'),
         'a token too short for its retransmits': changed('token: 1000', 'token: 125'),
-        'the shortest token': changed('token: 1000', 'token: 210' if IS_COROSYNC_2 else 'token: 126'),
+        'the shortest token': changed('token: 1000', 'token: 210' if IS_COROSYNC_2 else f'token: 126\n{KNET_TIMEOUTS}'),
         'a short hold': in_totem('hold: 13'),
         'a join longer than the consensus': in_totem('join: 1201'),
         'a join as long as the consensus': in_totem('join: 1200'),
@@ -97,7 +100,8 @@ class ConfFileTest(LoneCase):
         self.assertLessEqual({'CRLF', 'comments', 'repeated sections'}, accepted.keys())
         self.assertNotIn('a missing brace', accepted)
         for name, text in accepted.items():
-            with self.subTest(accepted=name), lone_corosync.started(self.lab, 1, text):
+            with self.subTest(accepted=name), lone_corosync.started(self.lab, 1, text) as status:
+                self.assertIsInstance(status, Status, 'corosync must start')
                 self.assertEqual(self.about_the_file(), set())
 
     def test_the_files_of_the_vendors_do_not_differ_from_themselves_nor_after_a_reload(self):

@@ -17,7 +17,7 @@ class NodesWithoutNamesTest(case.ClusterCase):
     CONF = {'named': False}
 
     def test_the_address_is_the_name_of_a_node_without_a_name(self):
-        page = self.assert_agrees(self.start_exporter(1))
+        page = self.start_connected_exporter(1).page()
 
         self.assertEqual(page.value('corosync_node_member', node_id='1', node='10.77.0.1'), 1)
         self.assertEqual(page.value('corosync_node_member', node_id='2', node='10.77.0.2'), 1)
@@ -56,7 +56,7 @@ class NoProviderTest(case.ClusterCase):
     CONF = {'provider': False}
 
     def test_without_a_provider_there_are_members_and_neither_votes_nor_a_verdict(self):
-        exporter = self.start_exporter(1)
+        exporter = self.start_connected_exporter(1)
         page = self.assert_agrees(exporter)
 
         self.assertEqual(exporter.get('/-/ready').status, 200)
@@ -72,12 +72,12 @@ class NoProviderTest(case.ClusterCase):
         position = self.lab.log_end(1)
 
         self.lab.kill(2)
-        self.wait_for(exporter, 'corosync_members', 1)
+        exporter.wait_for('corosync_members', 1)
         page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_node_leaves_total', node_id='2'), 1)
 
         self.lab.start(2)
-        self.wait_for(exporter, 'corosync_members', 2)
+        exporter.wait_for('corosync_members', 2)
         page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_node_joins_total', node_id='2'), 1)
         self.assert_changes_are_as_logged(page, 1, position)
@@ -86,10 +86,10 @@ class NoProviderTest(case.ClusterCase):
         exporter = self.start_connected_exporter(1)
 
         self.lab.kill(1)
-        self.assert_unknown(self.wait_for(exporter, 'corosync_up', 0))
+        self.assert_unknown(exporter.wait_for('corosync_up', 0))
 
         self.lab.start(1)
-        self.wait_for(exporter, 'corosync_members', 2)
+        exporter.wait_for('corosync_members', 2)
         self.assert_agrees(exporter)
 
 
@@ -116,7 +116,7 @@ class ReloadTest(case.ClusterCase):
     def test_a_node_that_left_and_was_removed_is_not_shown_as_missing(self):
         exporter = self.start_connected_exporter(1)
         self.lab.stop(2)
-        self.wait_for(exporter, 'corosync_members', 1)
+        exporter.wait_for('corosync_members', 1)
         page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_node_member', node_id='2', node='node2'), 0)
 
@@ -134,7 +134,7 @@ class ShrunkTest(case.ClusterCase):
         before = self.start_connected_exporter(1)
         for node in 4, 3:
             self.lab.stop(node)
-            self.wait_for(before, 'corosync_members', node - 1)
+            before.wait_for('corosync_members', node - 1)
         self.assert_knows(before, '1234')
 
         conf = self.lab.conf()
@@ -154,7 +154,7 @@ class ShrunkTest(case.ClusterCase):
         for node in 1, 2:
             self.lab.kill(node)
         for exporter in before, after:
-            self.wait_for(exporter, 'corosync_up', 0)
+            exporter.wait_for('corosync_up', 0)
             self.assert_knows(exporter, '12')
 
     def assert_knows(self, exporter, nodes):
@@ -167,6 +167,8 @@ class ShrunkTest(case.ClusterCase):
 
 
 class LongValuesTest(case.ClusterCase):
+    """It needs its own cluster: after a reload, the exporter does not take the provider from cmap."""
+
     NODES = 2
 
     def set(self, key, kind, value):
@@ -182,7 +184,7 @@ class LongValuesTest(case.ClusterCase):
                 provider = length * 'p'
                 self.set('quorum.provider', 'str', provider)
                 exporter = self.start_exporter(1)
-                page = self.wait_for_all_sources(exporter)
+                page = exporter.wait_until_ready()
                 self.assertEqual(page.value('corosync_cluster_info', provider=provider), 1)
                 self.assertIn(labels(node_id=2, node='node2'), page.series('corosync_node_member'))
                 self.assertNotIn('corosync_config_version', page.families())

@@ -48,7 +48,7 @@ UNANSWERED = {
     ('Corosync / All clusters', 'Clusters, worst first', 'A1'): 'SplitTest has the split',
     ('Corosync / All clusters', 'Clusters, worst first', 'B1'): 'SplitTest has the split',
     ('Corosync / All clusters', 'Clusters, worst first', 'A4'): 'UnsettledTest has the doubt',
-    ('Corosync / All clusters', 'Clusters, worst first', 'A8'): 'FlappingTest has a node that flaps',
+    ('Corosync / All clusters', 'Clusters, worst first', 'A8'): 'RestartsTest has a node that flaps',
 }
 
 # Labels that may be missing, because Prometheus may not know them.
@@ -140,7 +140,7 @@ class DashboardsCase(case.ClusterCase):
         """`labels` are for all exporters, `cluster` for those of the first job."""
         targets = ', '.join(f'"{_address(node)}:{PORT}"' for node in self.lab.nodes)
         self.clusters = {('corosync', cluster or 'lab'), ('labelled', 'site-a')}
-        self.prometheus = Prometheus.inside(self.lab, 1, self.work,
+        self.prometheus = Prometheus.inside(self.lab, 1, self.home,
                                             CONF.format(targets=targets, labels=labels, cluster=cluster))
         self.addCleanup(self.prometheus.stop)
 
@@ -167,8 +167,10 @@ class DashboardsCase(case.ClusterCase):
     def _count(self, tile):
         return sum(value for _, value in self._now(tile, 'A', 'Corosync / All clusters'))
 
-    def _node_states(self, cluster='lab'):
-        return {_node(labels): value for labels, value in self._now('State of each node', 'A', cluster=cluster)}
+    def _expect_node_states(self, states, cluster='lab'):
+        wait_until(lambda: {_node(labels): value for labels, value
+                            in self._now('State of each node', 'A', cluster=cluster)} == states,
+                   SCRAPED_SECONDS, f'the nodes have the states {states}', pause=0.5)
 
     def _fleet(self, ref):
         """A column of the table of clusters: {(job, cluster): value}."""
@@ -241,7 +243,7 @@ class DashboardsTest(DashboardsCase):
 
         self.lab.kill(3)
         self._expect(missing={'node3'}, verdict=1, spare=0, state='At risk')
-        self.assertEqual(self._silent_nodes(), {3})
+        wait_until(lambda: self._silent_nodes() == {3}, case.NOTICE_SECONDS, 'node 3 is silent')
         self._expect_may_stop({'node1': 0, 'node2': 0})
 
         self.lab.kill(2)
@@ -333,7 +335,7 @@ class UnsettledTest(DashboardsCase):
         self._expect(missing=set(), verdict=1, spare=1, state='Fine')
         self.lab.block(3)
         self._expect(missing={'node3'}, verdict=2, spare=0, state='Unknown', seconds=UNSETTLED_SECONDS)
-        self.assertEqual(self._node_states(), {1: 1, 2: 1, 3: 6})
+        self._expect_node_states({1: 1, 2: 1, 3: 6})
         self.assertEqual({value for _, value in self.prometheus.now('corosync_quorate')}, {1})
         self.assertEqual([value for _, value in self._now('Clusters with nodes that are not quorate', 'A',
                                                           'Corosync / All clusters')], [2, 2])
@@ -344,7 +346,7 @@ class UnsettledTest(DashboardsCase):
         self._expect_may_stop({})
 
 
-class FlappingTest(DashboardsCase):
+class RestartsTest(DashboardsCase):
     def test_planned_restarts_are_fine_but_a_node_that_leaves_again_and_again_is_not(self):
         self._start()
         self._expect(missing=set(), verdict=1, spare=1, state='Fine')
@@ -363,8 +365,6 @@ class FlappingTest(DashboardsCase):
         self.lab.start(node)
         self._expect(missing=set(), verdict=1, spare=1, state='Fine')
 
-
-class NewLabelsTest(DashboardsCase):
     def test_the_old_series_do_not_count_after_a_restart_of_prometheus(self):
         self._start()
         self._expect(missing=set(), verdict=1, spare=1, state='Fine')
@@ -375,7 +375,7 @@ class NewLabelsTest(DashboardsCase):
         self.lab.kill(3)
         self._start_prometheus(labels='rack: r1,')
         self._expect(missing={'node2', 'node3'}, verdict=0, spare=-1, state='No quorum')
-        self.assertEqual(self._node_states(), {1: 0, 2: 2, 3: 2})
+        self._expect_node_states({1: 0, 2: 2, 3: 2})
         self.assertEqual(len(self.prometheus.now('corosync_quorate{rack=""} == 1')), 6, 'the old series remain')
         self._ask_everything()
 
@@ -383,7 +383,7 @@ class NewLabelsTest(DashboardsCase):
         self.lab.start(2)
         self._start_prometheus(labels='rack: r1,', cluster='site-b')
         self._expect(missing={'node3'}, verdict=1, spare=0, state='At risk')
-        self.assertEqual(self._silent_nodes(), {3})
+        wait_until(lambda: self._silent_nodes() == {3}, case.NOTICE_SECONDS, 'node 3 is silent')
         self._ask_everything()
 
         self.prometheus.stop()
@@ -391,7 +391,7 @@ class NewLabelsTest(DashboardsCase):
             exporter.stop()
         self._start_prometheus(labels='rack: r2,', cluster='site-b')
         self._expect(missing=None, verdict=-1, spare=None, state='Unknown')
-        self.assertEqual(self._node_states('site-b'), {1: 3, 2: 3, 3: 3})
+        self._expect_node_states({1: 3, 2: 3, 3: 3}, 'site-b')
 
     def _ask_everything(self):
         """Fails if Prometheus refuses a query, as it does a join with two series of a target."""

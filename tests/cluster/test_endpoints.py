@@ -3,7 +3,6 @@
 """Endpoints, signals and --once, with a corosync that runs and with one that does not."""
 
 import json
-import os
 import pathlib
 import shutil
 import signal
@@ -87,7 +86,7 @@ class EndpointsTest(case.ClusterCase):
         self.assertEqual(exporter.get('/-/healthy').status, 200)
 
         self.lab.stop(1)
-        wait_until(lambda: exporter.get('/-/ready').status == 503, 1, 'no longer ready')
+        wait_until(lambda: exporter.get('/-/ready').status == 503, case.NOTICE_SECONDS, 'no longer ready')
         wait_until(lambda: exporter.get('/-/ready').body.startswith(
             'Not ready: corosync is not running on this node.\n'), case.NOTICE_SECONDS,
             'the answer has the reason')
@@ -103,11 +102,10 @@ class EndpointsTest(case.ClusterCase):
 
     def test_clients_that_gave_up_while_it_was_stopped_do_not_count(self):
         exporter = self.start_connected_exporter(1)
-        os.kill(exporter.pid, signal.SIGSTOP)
-        for _ in range(20):  # more than one address may have open at a time
-            with exporter.connect() as connection:
-                connection.sendall(b'GET / HTTP/1.1\r\nHost: node1\r\n\r\n')
-        os.kill(exporter.pid, signal.SIGCONT)
+        with exporter.suspended():
+            for _ in range(20):  # more than one address may have open at a time
+                with exporter.connect() as connection:
+                    connection.sendall(b'GET / HTTP/1.1\r\nHost: node1\r\n\r\n')
         wait_until(exporter.answers, 5, 'it answers again')
         self.assertIsNone(exporter.page().find('corosync_exporter_http_requests_total', code='429'))
         self.assertNotIn('too many connections', exporter.log())
@@ -115,7 +113,7 @@ class EndpointsTest(case.ClusterCase):
     def test_a_hangup_without_a_web_configuration_does_nothing(self):
         exporter = self.start_connected_exporter(1)
         exporter.hang_up()
-        wait_until(lambda: 'nothing to reload' in exporter.log(), 1, 'the log reports it')
+        exporter.wait_for_log('nothing to reload')
         page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_exporter_connects_total'), 1)
 

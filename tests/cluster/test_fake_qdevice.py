@@ -11,10 +11,11 @@ import case
 import qdevice
 from waiting import every
 
-# The longest time that corosync waits for the device's vote on a new ring (by default 30 s). Meanwhile,
-# only votequorum answers. It is longer than --corosync.stale-after, and the state must not become stale.
-SYNC_SECONDS = 20
-# Most of that time, and still longer than --corosync.stale-after.
+# Corosync waits this long for the device's vote on a new ring, so the test decides when the sync ends. Meanwhile,
+# only votequorum answers.
+SYNC_SECONDS = 600
+
+# Longer than --corosync.stale-after, and the state must not become stale.
 WATCHED_SECONDS = 16
 
 
@@ -22,7 +23,8 @@ class FakeQdeviceTest(case.ClusterCase):
     NODES = 2
     # The device votes for one ring. With the lab's shorter timeout, a machine that stalls for half a second
     # causes a new ring.
-    CONF = {'device': {'votes': 1, 'sync_timeout': SYNC_SECONDS * 1000}, 'totem': {'token': 4000}}
+    CONF = {'device': {'votes': 1, 'timeout': SYNC_SECONDS * 1000, 'sync_timeout': SYNC_SECONDS * 1000},
+            'totem': {'token': 4000}}
 
     def test_unannounced_changes_of_a_device_are_shown(self):
         own = self.start_connected_exporter(1)
@@ -60,29 +62,29 @@ class FakeQdeviceTest(case.ClusterCase):
         device('silent')
         position = self.lab.log_end(1)
 
-        self.lab.kill(2)
-        self.wait_for(exporter, 'corosync_sync_in_progress', 1, 2 * case.NOTICE_SECONDS)
+        self.lab.kill(2, wait=False)
+        exporter.wait_for('corosync_sync_in_progress', 1, 2 * case.NOTICE_SECONDS)
         busy = self.lab.cpu_seconds(1)
         cancelled = exporter.page().total('corosync_exporter_calls_cancelled_total')
-        scrapes = []
-        for _ in every(0.1, WATCHED_SECONDS):
-            page, seconds = exporter.scrape()
-            scrapes.append(seconds)
+        for _ in every(0.5, WATCHED_SECONDS):
+            page = exporter.page()
             self.assertEqual(page.value('corosync_up'), 1, 'votequorum answers')
             self.assertEqual(page.value('corosync_sync_in_progress'), 1)
             self.assertEqual(page.value('corosync_members'), 1, 'the members are known')
             self.assertEqual(page.value('corosync_quorate'), 1, 'there is no new verdict yet')
         busy = self.lab.cpu_seconds(1) - busy
         self.assertLess(busy, 0.2 * WATCHED_SECONDS, "seconds of corosync's CPU time")
-        self.assert_in_time(max(scrapes), case.SCRAPE_SECONDS, 'a scrape')
         # On a busy machine, a call may wait for the CPU. Requests that corosync cannot answer would be more.
         self.assertLessEqual(page.total('corosync_exporter_calls_cancelled_total'), cancelled + 1)
 
-        self.wait_for(exporter, 'corosync_sync_in_progress', 0)
+        leader, sequence = (int(page.value(f'corosync_ring_{part}')) for part in ('leader_node_id', 'sequence'))
+        device('abstain', f'{leader:x}.{sequence:x}')
+        exporter.wait_for('corosync_sync_in_progress', 0)
         page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_quorate'), 0)
-        self.assertRegex(exporter.log(), r'the sync of the new membership was slow" seconds=\d\d\.')
+        exporter.wait_for_log(r'the sync of the new membership was slow" seconds=\d\d\.')
         self.assert_changes_are_as_logged(page, 1, position)
+        device('leave')
 
     def _agreeing_after_a_silent_change(self, exporter):
         return self.assert_agrees(exporter, case.POLL_SECONDS + case.AGREE_SECONDS)

@@ -54,8 +54,9 @@ OF_A_SOURCE = {
 
 
 class HarmTest(case.ClusterCase):
-    # A corosync that spins stops everything else. That is the fault that this test must notice.
+    # A corosync that spins delays everything else. That is the fault that this test must notice.
     EXCUSED_SECONDS = math.inf
+    WAITS = False
 
     def test_exporters_do_not_load_corosync_during_endless_syncs(self):
         alone = watched = 0
@@ -76,7 +77,7 @@ class HarmTest(case.ClusterCase):
             started[node] = self.start_exporter(
                 node, run_as=traces[node].prefix() if is_traced else ())
             exporters.callback(started[node].stop)
-            self.wait_for_all_sources(started[node])
+            started[node].wait_until_ready()
         scrapers = {node: Scraper(exporter, SCRAPE_INTERVAL) for node, exporter in started.items()}
         for scraper in scrapers.values():
             exporters.callback(scraper.stop)

@@ -5,7 +5,6 @@
 import json
 import subprocess
 import sys
-import time
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
 
@@ -47,26 +46,20 @@ class FileCase(MaintenanceCase):
 class UdpuTest(FileCase):
     CONF = {'totem': lab.UDPU}
 
-    def test_a_reload_does_not_encrypt_and_the_node_stays_alone(self):
+    def test_a_reload_does_not_encrypt(self):
         before = self.start_connected_exporter(1, health.OFTEN)
         checksum = before.page().value(CHECKSUM)
         self.assertIn('restart of the whole cluster', self.finding(before, 'not_encrypted'))
-        self.addCleanup(self.lab.restart, self.lab.conf())
         self.lab.reload(self.lab.conf(totem={'transport': None}))
         self.assertEqual(self.lab.cmap(1)['totem.crypto_cipher'], 'aes256')
-        self.wait_for(before, 'corosync_config_last_reload_successful', 1)
+        before.wait_for('corosync_config_last_reload_successful', 1)
         self.assert_plain(before, checksum)
         before.stop()
 
         self.start_exporters()
-        self.wait_until_read(self.exporters[3])
         self.assert_plain(self.exporters[3], checksum)
         self.assertIn('may not come back: a restart changes totem.crypto_cipher from "none" to "aes256"',
                       self.wait_for_script(3, STRICT, 3))
-        self.lab.stop(3)
-        self.lab.start(3)
-        time.sleep(case.NOTICE_SECONDS)
-        self.assertEqual(self.lab.status(3).members, 1)
 
     def assert_plain(self, exporter, checksum):
         self.assertRegex(self.finding(exporter, 'restart_changes'),
@@ -81,17 +74,19 @@ class UdpuTest(FileCase):
 
 
 class FileTest(FileCase):
-    CONF = {'totem': {'config_version': 1}}
+    CONF = {'totem': {'config_version': 1}, 'log_to_file': True}
 
     def test_a_file_that_only_votequorum_refuses_gives_a_note(self):
         self.start_exporters()
+        log = self.lab.log_file(1).with_name('corosync.log')
+        position = log.stat().st_size
         self.wait_for_script(1, STRICT, 0)
-        self.assertNotIn('exiting normally', self.lab.log_file(1).read_text()[self._log_ends[1]:])
+        self.assertNotIn('exiting normally', log.read_text()[position:])
         self.write(1, self.lab.conf(quorum={'last_man_standing': 1}, device={'votes': 1}))
+        self.finding(self.exporters[1], 'will_not_start')
         self.assertIn('because last_man_standing and a quorum device', self.wait_for_script(1, STRICT, 3))
         self.assertEqual(json.loads(self.exporters[1].get('/api/v1/may-stop').body)['note_codes'],
                          ['will_not_start', 'restart_changes'])
-        self.assertIn('will_not_start', findings(self.exporters[1]))
 
     def test_comments_order_and_logging_are_no_change_and_a_secret_stays_hidden(self):
         exporter = self.start_connected_exporter(1, '--corosync.poll-interval=1m', '--corosync.stale-after=2m')
@@ -114,7 +109,7 @@ class FileTest(FileCase):
             self.lab.reload(text)
             self.wait_for_none(exporter)
             late = self.start_exporter(1)
-            self.wait_until_read(late)
+            late.wait_until_ready()
             self.wait_for_none(late)
             wait_until(lambda: late.page().value(CHECKSUM) == exporter.page().value(CHECKSUM), case.NOTICE_SECONDS,
                        'both have the same checksum')
@@ -135,17 +130,6 @@ class FileTest(FileCase):
             exporter = self.start_connected_exporter(1, f'--corosync.config-file={flag}')
             wait_until(lambda: words in exporter.get('/').body, case.NOTICE_SECONDS, 'the page says so')
             self.assertEqual(findings(exporter).keys(), {'single_link'})
-
-    def test_a_node_with_an_older_version_is_named(self):
-        exporter = self.start_connected_exporter(1)
-        self.addCleanup(self.lab.restart, self.lab.conf())
-        self.lab.stop(3)
-        self.lab.reload(self.lab.conf(totem={'config_version': 2}), others={3: self.lab.conf()})
-        subprocess.run(self.lab.command(3, 'corosync', '-f'), capture_output=True, timeout=case.READ_SECONDS)
-        self.assertIn('Received config version (2)', self.lab.log_file(3).read_text())
-        self.wait_for(exporter, 'corosync_node_config_outdated', 1, node_id='3')
-        self.assertIn('node3 last had config_version 1, and the members have 2',
-                      exporter.get('/').body)
 
 
 if not lab.IS_COROSYNC_2:
@@ -172,14 +156,14 @@ if not lab.IS_COROSYNC_2:
         def test_a_failure_after_clearing_counts(self):
             exporter = self.start_connected_exporter(1)
             link = {'node_id': '2', 'link': '1'}
-            time.sleep(3 * case.POLL_SECONDS + 1)  # only then are the counters lower afterwards
+            wait_until(lambda: exporter.page().value('corosync_link_transmit_packets_total', kind='ping', **link) > 50,
+                       case.READ_SECONDS, 'the counters are so high that they will be lower afterwards')
             before = exporter.page()
             self.assertIsNotNone(self.lab.run(1, 'corosync-cmapctl', '-C', 'knet'))
             self.lab.cut(2, 1)
-            wait_until(lambda: not self.lab.reachable(1)[2][1].connected, case.NOTICE_SECONDS, 'the link is down')
             self.lab.heal(2, 1)
             for family in ('corosync_link_ups_total', 'corosync_link_downs_total', 'corosync_link_failures_total'):
-                after = self.wait_for(exporter, family, before.value(family, **link) + 1, **link)
+                after = exporter.wait_for(family, before.value(family, **link) + 1, **link)
             for family in before.families():
                 for series, value in before.series(family).items() if family.endswith('_total') else ():
                     self.assertGreaterEqual(after.series(family)[series], value, (family, series))

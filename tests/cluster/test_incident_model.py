@@ -25,6 +25,8 @@ LAST_ENTRY = 'corosync_host_last_reset_timestamp_seconds'
 
 
 class ModelTest(RecordCase):
+    WAITS = False  # the model has its own times
+
     def test_the_pages_agree_after_each_step(self):
         self.machines = {1: self.machine, 2: self.make_machine(2), 3: self.make_machine(3)}
         self.exporters = {node: self.start_connected(self.machines[node], node) for node in self.lab.nodes}
@@ -35,7 +37,7 @@ class ModelTest(RecordCase):
         self.step('heal', 3)
         self.step('kill', 3)
         self.step('kill', 2)
-        time.sleep(model.DUE_AFTER_END + model.FAILURE_SECONDS)  # it was needed, so its quorum becomes overdue
+        self.compare_after(model.DUE_AFTER_END + model.FAILURE_SECONDS)  # it was needed, so its quorum is overdue
         self.step('start_exporter', 3)
         self.step('reset', 1)
         self.step('start_exporter', 1)
@@ -56,11 +58,16 @@ class ModelTest(RecordCase):
             self.exporters[node] = self.start(self.machines[node], node)
         else:
             getattr(self.lab, action)(node)
-        time.sleep(model.FAILURE_SECONDS + 1 if action in ('cut', 'kill', 'reset') else model.JOIN_SECONDS + 1)
-        try:
-            wait_until(lambda: not self.differences(), case.RETURN_SECONDS, f'the pages agree after {action} {node}')
-        finally:
-            self.assertEqual(self.differences(), [], f'after {action} {node}')
+        is_failure = action in ('cut', 'kill', 'reset')
+        self.compare_after((model.FAILURE_SECONDS if is_failure else model.JOIN_SECONDS) + 1)
+
+    def compare_after(self, seconds):
+        """Before the model's time has passed, both may still agree on the old state."""
+        def agree():
+            self.assertEqual(self.differences(), [])
+            return True
+        time.sleep(seconds)
+        wait_until(agree, case.RETURN_SECONDS, 'the pages agree')
 
     def advance(self):
         self.model.advance(int(time.time() - self.began))

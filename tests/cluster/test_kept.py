@@ -16,7 +16,7 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 import case
 import namespaces
 from certificates import Authority
-from prometheus import PrometheusCase
+from prometheus import WithPrometheus
 from waiting import every, wait_until
 
 CONFIG = '''
@@ -52,7 +52,7 @@ RETIRE_SECONDS = 8
 ESTABLISHED = '01'
 
 
-class KeptTest(PrometheusCase):
+class KeptTest(WithPrometheus, case.ClusterCase):
     NODES = 1
 
     @classmethod
@@ -64,9 +64,6 @@ class KeptTest(PrometheusCase):
 
     def setUp(self):
         super().setUp()
-        self.home = self.work / self.id()
-        shutil.rmtree(self.home, ignore_errors=True)  # if the test is repeated
-        self.home.mkdir()
         (self.home / 'web.yml').write_text(CONFIG)
         shutil.copy(self.authority.certificate, self.home / 'ca.crt')
         self.install(self.server)

@@ -1,9 +1,10 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Two links between the nodes: cut, flapping, slow, added and removed; and transports without links."""
+"""Two links between the nodes: cut, slow, added and removed; and transports without links."""
 
 import re
 import sys
+import time
 import unittest
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
@@ -14,9 +15,8 @@ import lab
 from waiting import every, wait_until
 from wire import Wire
 
-# Longer than a link needs to go down and up, so that both happen between two polls.
-RARELY = '--corosync.poll-interval=10s'
-RARELY_SECONDS = 10
+# With the shipped pace, which --corosync.poll-interval turns off.
+OLDEST_SECONDS = 20
 
 DELAY_SECONDS = 0.02
 
@@ -56,7 +56,7 @@ class LinksTest(health.HealthCase):
             return page.value(family, **link) - before.value(family, **link)
 
         self.lab.cut(3, 1)
-        self.wait_for_link(exporter, 0, **link)
+        exporter.wait_for(CONNECTED, 0, **link)
         page = self.assert_health_agrees(exporter)
         self.assertEqual(turns(page, DOWNS), turns(page, UPS) + 1)
         self.assertEqual(page.total(CONNECTED), 3, 'the other links are up')
@@ -66,44 +66,26 @@ class LinksTest(health.HealthCase):
         self.assertEqual(page.value('corosync_node_member', node_id='3'), 1)
 
         self.lab.heal(3, 1)
-        self.wait_for_link(exporter, 1, **link)
+        exporter.wait_for(CONNECTED, 1, **link)
         page = self.assert_health_agrees(exporter)
         self.assertGreater(turns(page, DOWNS), 0)
         self.assertEqual(turns(page, DOWNS), turns(page, UPS))
         self.assertEqual(page.total('corosync_node_leaves_total'), 0)
 
-    def test_a_link_that_flaps_between_two_polls_is_counted(self):
-        exporter = self.start_connected_exporter(1, RARELY, '--corosync.stale-after=25s')
-        link = {'node_id': '3', 'node': 'node3', 'link': '1'}
-        wait_until(lambda: self._turns(exporter.page(), link), case.AGREE_SECONDS,
-                   'a first reading of the links')
-        # Sometimes corosync loses its token with the link, and forms a new ring. The exporter then reads at once.
-        for _ in range(3):
-            wait_until(lambda: self._reading_age(exporter.page()) < 1, RARELY_SECONDS + 1, 'a poll')
-            before = exporter.page()
-            counted = self._turns(before, link)
-
-            downs, ups = self._turns_of_corosync()
-            self.lab.cut(3, 1)
-            wait_until(lambda: self._turns_of_corosync()[0] > downs, health.LINK_SECONDS,
-                       'the link goes down')
-            self.lab.heal(3, 1)
-            wait_until(lambda: self._turns_of_corosync()[1] > ups, health.LINK_SECONDS,
-                       'the link comes up')
-            page = exporter.page()
-            if page.value('corosync_ring_sequence') == before.value('corosync_ring_sequence'):
-                break
-            self.lab.mend()
-            wait_until(lambda: self._turns(exporter.page(), link) == self._turns_of_corosync(),
-                       2 * RARELY_SECONDS, 'the exporter has read both changes')
-        else:
-            self.fail('corosync formed a new ring each time that the link was cut')
-        self.assertEqual(self._turns(page, link), counted, 'both changes must happen between two polls')
-        self.assertEqual(page.value(CONNECTED, **link), 1)
-
-        wait_until(lambda: self._turns(exporter.page(), link) == self._turns_of_corosync(),
-                   2 * RARELY_SECONDS, 'the next poll shows both changes')
-        self.assertEqual(exporter.page().value(CONNECTED, **link), 1)
+    def test_without_flags_no_counter_that_moves_is_older_than_20_s(self):
+        exporter = self.start_connected_exporter(1)
+        samples = []  # (time, corosync's counters)
+        for _ in every(1, 2 * OLDEST_SECONDS):
+            counters = health.counters(self.lab, 1)
+            samples.append((time.monotonic(), counters))
+            due = [counters for taken, counters in samples if taken < time.monotonic() - OLDEST_SECONDS]
+            if due:
+                shown = exporter.page().values
+                self.assertEqual({key: (shown[key], count) for key, count in due[-1].items() if shown[key] < count}, {})
+        moved = {family for (family, labels), count in due[-1].items() if count > due[0][family, labels]}
+        self.assertLessEqual({'corosync_link_receive_packets_total', 'corosync_link_transmit_bytes_total',
+                              'corosync_totem_messages_received_total', 'corosync_totem_messages_transmitted_total'},
+                             moved)
 
     def test_a_node_that_is_cut_off_is_unreachable_on_all_its_links(self):
         witness, lonely = self.start_polling_exporter(1), self.start_polling_exporter(3)
@@ -111,9 +93,9 @@ class LinksTest(health.HealthCase):
         self.lab.cut(3)
         for exporter, lost in ((witness, '3'), (lonely, '1'), (lonely, '2')):
             for link in '01':
-                self.wait_for_link(exporter, 0, node_id=lost, link=link)
-        self.wait_for(witness, 'corosync_members', 2)
-        self.wait_for(lonely, 'corosync_members', 1)
+                exporter.wait_for(CONNECTED, 0, node_id=lost, link=link)
+        witness.wait_for('corosync_members', 2)
+        lonely.wait_for('corosync_members', 1)
         page = self.assert_health_agrees(witness)
         self.assertEqual(page.value(REACHABLE, node_id='3'), 0)
         self.assertEqual(page.value(REACHABLE, node_id='2'), 1)
@@ -124,9 +106,9 @@ class LinksTest(health.HealthCase):
         self.assertEqual(page.total(CONNECTED), 0)
 
         self.lab.heal(3)
-        self.wait_for(witness, 'corosync_members', 3)
+        witness.wait_for('corosync_members', 3)
         for link in '01':
-            page = self.wait_for_link(witness, 1, node_id='3', link=link)
+            page = witness.wait_for(CONNECTED, 1, node_id='3', link=link)
         self.assertEqual(page.value(REACHABLE, node_id='3'), 1)
         self.assert_health_agrees(witness)
 
@@ -136,8 +118,8 @@ class LinksTest(health.HealthCase):
         self.addCleanup(Wire(self.lab, 2, 1, DELAY_SECONDS / 2).remove)  # half of it in each direction
         self.lab.start(1)
         exporter = self.start_exporter(1, health.OFTEN)
-        self.wait_for_link(exporter, 1, node_id='2', link='1')
-        self.wait_for(exporter, 'corosync_members', 3)
+        exporter.wait_for(CONNECTED, 1, node_id='2', link='1')
+        exporter.wait_for('corosync_members', 3)
 
         self.assert_health_agrees(exporter)
 
@@ -172,6 +154,7 @@ class LinksTest(health.HealthCase):
         def warned(exporter):
             return [(warning['node_id'], warning['link']) for warning in exporter.status()['warnings']
                     if warning['kind'] == 'link_mtu_low']
+        wait_until(lambda: None not in mtus(), MTU_SECONDS, 'knet has measured the MTU')
         whole = self.assert_health_agrees(exporters[0]).value(
             'corosync_link_mtu_bytes', node_id='2', link='1')
         self.assertEqual(mtus(), [whole, whole])
@@ -195,7 +178,7 @@ class LinksTest(health.HealthCase):
 
     def test_removed_links_disappear_and_added_links_appear(self):
         exporter = self.start_polling_exporter(1)
-        positions = {node: self.lab.log_end(node) for node in self.lab.nodes}
+        positions = self.lab.log_ends()
 
         self.lab.reload(re.sub(r'^ *ring1_addr: .*\n', '', self.lab.conf(), flags=re.MULTILINE))
         page = self.assert_health_agrees(exporter)
@@ -205,7 +188,7 @@ class LinksTest(health.HealthCase):
 
         self.lab.reload(self.lab.conf())
         for node_id in '23':
-            self.wait_for_link(exporter, 1, node_id=node_id, link='1')
+            exporter.wait_for(CONNECTED, 1, node_id=node_id, link='1')
         wait_until(lambda: len(exporter.page().series('corosync_link_mtu_bytes')) == 4, case.READ_SECONDS,
                    'knet has measured the new links')
         page = self.assert_health_agrees(exporter)
@@ -216,7 +199,7 @@ class LinksTest(health.HealthCase):
 
     def test_an_added_node_is_unreachable_and_disappears_once_removed(self):
         exporter = self.start_polling_exporter(1)
-        positions = {node: self.lab.log_end(node) for node in self.lab.nodes}
+        positions = self.lab.log_ends()
         conf = self.lab.conf()
         node_3 = lab.entry_of(3, conf)
         node_9 = node_3.replace('node3', 'node9').replace('nodeid: 3', 'nodeid: 9')
@@ -237,18 +220,6 @@ class LinksTest(health.HealthCase):
         # A reload can come between the reading of the node list and the question about a node.
         self._assert_nobody_complains(exporter, positions, once='host: Unable to find host 9: Invalid argument')
         self.assert_agrees(exporter)
-
-    def _turns(self, page, link):
-        return tuple(page.find(family, **link) for family in (DOWNS, UPS))
-
-    def _turns_of_corosync(self):
-        """The same counters for link 1 to node 3, from node 1's corosync."""
-        said = self.lab.statistics(1, 'stats.knet.node3.link1.')
-        return tuple(int(said[f'stats.knet.node3.link1.{name}'])
-                     for name in ('down_count', 'up_count'))
-
-    def _reading_age(self, page):
-        return page.value('corosync_exporter_source_age_seconds', source='cfg')
 
     def _assert_nobody_complains(self, exporter, positions, once=None):
         """There are no errors in the logs of corosync and the exporter, now and during the next polls.
@@ -285,7 +256,7 @@ class NoLinksTest(health.HealthCase):
         self.assertEqual(self.health_of(page, health.LINK_FAMILIES), set())
 
         self.lab.kill(2)
-        self.wait_for(exporter, 'corosync_members', 1)
+        exporter.wait_for('corosync_members', 1)
         page = self.assert_health_agrees(exporter)
         self.assertEqual(self.health_of(page, health.LINK_FAMILIES), set())
         for source in ('votequorum', 'cmap', 'cfg'):

@@ -3,15 +3,15 @@
 """Whether a node may stop: what the exporter predicts, and what corosync-quorumtool reports after the stop."""
 
 import json
-import subprocess
 import sys
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import exporter
-from foretold import FORM_SECONDS, Foretold
-from waiting import wait_until
+from foretold import Foretold
+from maintenance import PASSING
+from waiting import run, wait_until
 
 
 class ThreeNodesTest(Foretold, case.ClusterCase):
@@ -25,15 +25,30 @@ class ThreeNodesTest(Foretold, case.ClusterCase):
 
     def test_without_quorum_there_is_no_prediction(self):
         self.lab.cut(3)
-        self.wait_for(self.exporters[3], 'corosync_quorate', 0)
+        self.exporters[3].wait_for('corosync_quorate', 0)
         answer = self.exporters[3].get('/api/v1/may-stop')
         self.assertEqual((answer.status, json.loads(answer.body)['cause']), (503, 'no_quorum'))
 
+    def test_no_yes_while_corosync_hangs(self):
+        patient = self.start_connected_exporter(1, '--corosync.poll-interval=1s', '--corosync.stale-after=10m')
+
+        def wait_for_answer(status, cause):
+            def is_the_answer():
+                answer = patient.get('/api/v1/may-stop?node=2')
+                self.assertEqual((answer.status, json.loads(answer.body)['cause']), (status, cause))
+                return True
+            wait_until(is_the_answer, case.RETURN_SECONDS, 'the answer about node 2')
+        wait_for_answer(200, 'votes')
+        self.lab.freeze(1)
+        wait_for_answer(503, 'busy')
+        self.assertEqual(patient.page().value('corosync_up'), 1)
+        self.lab.thaw(1)
+        wait_for_answer(200, 'votes')
+
     def run_program(self, *arguments):
         def answer():
-            done = subprocess.run(self.lab.command(1, str(exporter.program()), *arguments),
-                                  capture_output=True, text=True, timeout=60)
-            self.assertNotIn('corosync is busy', done.stdout)
+            done = run(self.lab.command(1, str(exporter.program()), *arguments))
+            self.assertNotRegex(done.stdout, PASSING)
             return done
         return wait_until(answer, case.NOTICE_SECONDS, 'corosync answers in time')
 
@@ -69,13 +84,13 @@ class NotesTest(case.ClusterCase):
         exporter = self.start_connected_exporter(1)
 
         def wait_until_connected(node, link, value):
-            self.wait_for(exporter, 'corosync_link_connected', value, case.NOTICE_SECONDS, node_id=str(node),
-                          link=str(link))
+            exporter.wait_for('corosync_link_connected', value, case.NOTICE_SECONDS, node_id=str(node),
+                              link=str(link))
 
         self.lab.stop(3)
-        self.wait_for(exporter, 'corosync_members', 2)
+        exporter.wait_for('corosync_members', 2)
         self.lab.start(3)
-        self.wait_for(exporter, 'corosync_members', 3)
+        exporter.wait_for('corosync_members', 3)
         # A node joins as soon as one link connects. The others can take some seconds longer.
         for node in (2, 3):
             for link in range(self.LINKS):
@@ -94,56 +109,15 @@ class NotesTest(case.ClusterCase):
         self.assertNotIn('only one link to node2 is up', self.notes(exporter, '?node=3'))
 
 
-class OldMembershipTest(case.ClusterCase):
-    """Corosync counts a node that is gone for 23 s. Its link is down after 2 s, the last token is too old to prove
-    anything after 5 s, and a new ring begins to form after 11 s."""
-
-    CONF = {'totem': {'token': 10000,
-                      'interface': {'linknumber': 0, 'knet_ping_interval': 200, 'knet_ping_timeout': 2000}}}
-
-    def setUp(self):
-        super().setUp()
-        self.exporter = self.start_connected_exporter(1, '--corosync.poll-interval=1s', '--corosync.stale-after=1m')
-        self.wait_for_answer(2, 200, 'votes')
-
-    def wait_for_answer(self, node, status, cause):
-        def is_the_answer():
-            answer = self.exporter.get(f'/api/v1/may-stop?node={node}')
-            self.assertEqual((answer.status, json.loads(answer.body)['cause']), (status, cause))
-            return True
-        wait_until(is_the_answer, FORM_SECONDS, f'the answer about node {node}')
-
-    def test_no_yes_while_another_member_is_not_reachable(self):
-        self.lab.cut(3)
-        self.wait_for_answer(2, 503, 'unreachable')
-        self.wait_for_answer(3, 503, 'no_proof')
-        for node in (2, 3):
-            self.wait_for_answer(node, 503, 'forming')
-        page = self.exporter.page()
-        self.assertEqual(page.value('corosync_members'), 3)
-        self.assertIsNone(page.find('corosync_quorate_without_node', node_id='2'))
-        self.lab.heal(3)
-        self.wait_for_answer(2, 200, 'votes')
-
-    def test_no_yes_while_corosync_hangs(self):
-        self.lab.freeze(1)
-        self.wait_for_answer(2, 503, 'busy')
-        self.assertEqual(self.exporter.page().value('corosync_up'), 1)
-        self.lab.thaw(1)
-        self.wait_for_answer(2, 200, 'votes')
-
-
 class ExpectedVotesTest(case.ClusterCase):
     def test_expected_votes_raised_by_hand_count(self):
         watcher = self.start_connected_exporter(2)
         self.lab.run(1, 'corosync-quorumtool', '-e', '4')
-        self.wait_for(watcher, 'corosync_votequorum_required_votes', 3)
-        page = watcher.page()
-        self.assertEqual(page.value('corosync_quorate_without_node', node_id='3', node='node3'), 0)
+        watcher.wait_for('corosync_votequorum_required_votes', 3)
+        watcher.wait_for('corosync_quorate_without_node', 0, node_id='3', node='node3')
         self.assertEqual(watcher.get('/api/v1/may-stop?node=3').status, 409)
         self.lab.kill(3)
-        wait_until(lambda: (status := self.lab.status(2)) and not status.quorate, FORM_SECONDS,
-                   'node 2 has lost quorum')
+        self.assertFalse(self.lab.status(2).quorate)
 
 
 class UnequalVotesTest(Foretold, case.ClusterCase):

@@ -36,32 +36,29 @@ class DeviceCase(MaintenanceCase):
     def start_daemons(self):
         self.device.start_arbiter(self.QNETD_NODE)
         self.lab.undo_faults()
-        for node in self.lab.nodes:
-            wait_until(lambda: self.lab.answers(node), case.NOTICE_SECONDS, f'corosync runs on node {node}')
         self.device.start_voting(lab.SETTLE_SECONDS)  # the ring must form first
 
     def assert_yes_comes_true(self, node, remaining, stop):
         for asked in (node, *remaining):
             answer = self.wait_for_answer(asked, node, True, 'device')
             self.assertIn('relies on qnetd', answer['reason'])
-        self.assertEqual(self.metric(remaining[0], node), 1)
+        self.wait_for_metric(remaining[0], node, 1)
         self.wait_for_script(node, ['--local'], 0)
         losses = self.exporters[remaining[0]].page().value('corosync_quorum_losses_total')
         stop(node)
         self.assert_quorate(remaining, True)
-        self.assertEqual(self.exporters[remaining[0]].page().value('corosync_quorum_losses_total'), losses,
+        self.assertEqual(self.exporters[remaining[0]].fresh_page().value('corosync_quorum_losses_total'), losses,
                          'quorum must not be lost even for a moment')
 
     def lose_power(self, node):
         """qnetd gets no end of the connection, and must wait for the node's heartbeat."""
-        self.lab.cut(node)
+        self.lab.cut(node, wait=False)
         self.lab.kill(node)
 
     def separate(self, node):
         """From the other nodes, but not from qnetd."""
         others = [other for other in self.lab.nodes if other != node]
-        for other in others:
-            self.lab.deafen(node, other)
+        self.lab.deafen(node, *others)
         self.assert_quorate(others, True)
 
 
@@ -105,7 +102,7 @@ class QnetdOnANodeTest(DeviceCase):
     def test_that_node_must_not_stop(self):
         for asked in self.lab.nodes:
             self.wait_for_answer(asked, 1, False, 'qnetd_stops')
-        self.assertEqual(self.metric(2, 1), 0)
+        self.wait_for_metric(2, 1, 0)
         self.wait_for_answer(1, 2, True, 'device')
         self.device.kill_arbiter()
         self.lab.stop(1)
@@ -184,7 +181,7 @@ class LmsWithWaitForAllTest(DeviceCase):
         wait_until(lambda: not any(map(is_connected, self.lab.nodes)), qdevice.VOTE_SECONDS, 'qnetd is lost')
         self.assertEqual(self.device.casting(), {1, 2})
         self.wait_for_answer(2, 1, None, 'vote_unproven')
-        self.assertIsNone(self.metric(2, 1))
+        self.wait_for_metric(2, 1, None)
         self.assertIn('vote proves nothing', self.exporters[2].get('/').body)
         self.wait_for_script(1, ['--local'], 3)
         self.lab.stop(1)

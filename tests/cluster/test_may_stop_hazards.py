@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Clusters that look sound from some nodes: the answer before a stop, and what corosync does after it."""
 
-import contextlib
 import sys
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
@@ -58,15 +57,15 @@ class UnknownMemberTest(HazardCase):
         self.lab.reload(old)
         self.lab.reload(new, others={2: old})
         self.lab.start(4)
-        self.wait_for(self.exporters[2], 'corosync_members', 4, DECIDE_SECONDS)
+        self.exporters[2].wait_for('corosync_members', 4, DECIDE_SECONDS)
 
         self.wait_for_answer(2, 3, None, 'unknown_member')
-        self.assertIsNone(self.metric(2, 3))
+        self.wait_for_metric(2, 3, None)
         self.assertIn('unknown_member', self.warnings(2))
         self.assertIn('4 nodes are members, but corosync.conf lists 3', self.exporters[2].get('/').body)
         self.wait_for_answer(1, 3, True, 'votes')  # it cannot see that
         self.assertIn("not in the answering node's corosync.conf", self.wait_for_script(1, ['node3'], 3))
-        self.lab.stop(3)
+        self.lab.stop(3, wait=False)
         self.assert_quorum_ends([1, 2, 4])
 
 
@@ -81,22 +80,11 @@ class RingThroughOneNodeTest(HazardCase):
         for node, other in ((2, 4), (4, 2)):
             self.lab.run(node, 'iptables', '-A', 'INPUT', '-p', 'udp', '-s', f'10.77.0.{other}', '-j', 'DROP')
         self.wait_for_answer(2, 3, None, 'unreachable')
+        self.wait_for_metric(2, 3, None)
         self.wait_for_answer(3, 3, True, 'votes')  # it cannot see that
         self.assertIn('another member is not reachable', self.wait_for_script(3, ['--local'], 3))
-        self.lab.stop(3)
+        self.lab.stop(3, wait=False)
         self.assert_quorum_ends([1, 2, 4])
-
-
-class FailedReloadTest(HazardCase):
-    def test_a_node_with_a_broken_file_does_not_come_back(self):
-        (self.lab.etc(2) / 'corosync.conf').write_text(self.lab.conf() + 'totem {\n')
-        self.lab.run(1, 'corosync-cfgtool', '-R')
-        self.wait_for_note(2, 2, 'the last reload')
-        self.assertIn('the last reload', self.wait_for_script(1, ['node2'], 0))
-        self.lab.stop(2)
-        with contextlib.suppress(RuntimeError):
-            self.lab.start(2)
-        self.assertFalse(self.lab.answers(2))
 
 
 class OldVersionTest(HazardCase):
@@ -105,8 +93,11 @@ class OldVersionTest(HazardCase):
     def test_a_node_with_a_lower_config_version_does_not_come_back(self):
         self.lab.reload(self.lab.conf(totem={'config_version': 2}), others={2: self.lab.conf()})
         self.wait_for_note(1, 2, 'config_version is lower on node2')
-        self.assertNotIn('notes', self.wait_for_answer(1, 3, True, 'votes'))
+        wait_until(lambda: 'notes' not in self.wait_for_answer(1, 3, True, 'votes'), case.NOTICE_SECONDS,
+                   'there is no note about node 3')
         self.assert_does_not_come_back(2, 'is different than my config version')
+        self.exporters[1].wait_for('corosync_node_config_outdated', 1, node_id='2')
+        self.assertIn('node2 last had config_version 1, and the members have 2', self.exporters[1].get('/').body)
 
 
 class RefusedConfigurationTest(HazardCase):
@@ -119,8 +110,13 @@ class RefusedConfigurationTest(HazardCase):
         self.assert_does_not_come_back(2, 'two_node and quorum device cannot be configured')
 
 
-class ForcedQuorumTest(HazardCase):
-    def test_the_page_warns_until_the_nodes_are_back(self):
+class ThreeNodesTest(HazardCase):
+    def test_a_failed_reload_gives_a_note(self):
+        self.lab.reload(self.lab.conf(), others={2: self.lab.conf() + 'totem {\n'})
+        self.wait_for_note(2, 2, 'the last reload')
+        self.assertIn('the last reload', self.wait_for_script(1, ['node2'], 0))
+
+    def test_the_page_warns_of_forced_quorum_until_the_nodes_are_back(self):
         self.lab.cut(1)
         self.assert_quorate([1], False)
         self.assertNotIn('expected_votes_lowered', self.warnings(1))
@@ -133,7 +129,7 @@ class ForcedQuorumTest(HazardCase):
         self.assertIn('They may have quorum', page)
         self.assertNotIn('expected_votes_lowered', self.warnings(2))
         self.lab.heal(1)
-        self.wait_for(self.exporters[1], 'corosync_votequorum_present_votes', 3)
+        self.exporters[1].wait_for('corosync_votequorum_present_votes', 3)
         self.assertNotIn('expected_votes_lowered', self.warnings(1))
 
 

@@ -61,7 +61,7 @@ class LastManStandingTest(Foretold, case.ClusterCase):
                        'last_man_standing_window': 1000 * WINDOW_SECONDS}}
     ORDER = (4, 3, 2)
     UNKNOWN = frozenset({'last_man_standing'})
-    PAUSE_SECONDS = WINDOW_SECONDS + case.POLL_SECONDS + 1
+    PASSING = Foretold.PASSING | UNKNOWN
 
 
 class LastManStandingInItsWindowTest(Foretold, case.ClusterCase):
@@ -91,7 +91,7 @@ class AllowDownscaleTest(Foretold, case.ClusterCase):
         for node in self.lab.nodes:
             self.lab.start(node)
         for exporter in self.exporters.values():
-            self.wait_for(exporter, 'corosync_members', self.NODES)
+            exporter.wait_for('corosync_members', self.NODES)
 
 
 class AllowDownscaleWithATieBreakerTest(Foretold, case.ClusterCase):
@@ -109,14 +109,14 @@ class AllowDownscaleWithATieBreakerAfterACrashTest(AllowDownscaleWithATieBreaker
         super().setUp()
         self.lab.kill(4)
         del self.exporters[4]
-        self.wait_for(self.exporters[1], 'corosync_members', 3)
-        self.wait_for(self.exporters[1], 'corosync_votequorum_present_votes', 3)
+        self.exporters[1].wait_for('corosync_members', 3)
+        self.exporters[1].wait_for('corosync_votequorum_present_votes', 3)
 
     def test_each_stop_is_foretold(self):
         foretold = self.ask(1, '?node=3')
         self.assertEqual((foretold['may_stop'], foretold['cause']), (None, 'allow_downscale'))
         self.lab.stop(3)
-        self.wait_for(self.exporters[1], 'corosync_quorate', 0)
+        self.exporters[1].wait_for('corosync_quorate', 0)
 
 
 class WithAQuorumDevice(case.ClusterCase):

@@ -16,7 +16,7 @@ class MembershipTest(case.ClusterCase):
     def test_every_node_of_a_cluster_agrees_with_corosync(self):
         for node in self.lab.nodes:
             with self.subTest(node=node):
-                page = self.assert_agrees(self.start_exporter(node))
+                page = self.start_connected_exporter(node).page()
 
                 self.assertEqual(page.value('corosync_quorate'), 1)
                 self.assertEqual(page.value('corosync_members'), 3)
@@ -42,13 +42,13 @@ class MembershipTest(case.ClusterCase):
             self.lab.stop(node)
         exporter = self.start_exporter(1)
         self.lab.start(1)
-        self.wait_for(exporter, 'corosync_quorate', 0)
+        exporter.wait_for('corosync_quorate', 0)
         alone = self.assert_agrees(exporter)
         position = self.lab.log_end(1)
 
         self.lab.start(2)
         self.lab.start(3)
-        self.wait_for(exporter, 'corosync_members', 3)
+        exporter.wait_for('corosync_members', 3)
         page = self.assert_agrees(exporter)
 
         self.assertEqual(alone.value('corosync_quorum_changes_total'), 0)
@@ -69,7 +69,7 @@ class MembershipTest(case.ClusterCase):
         position = self.lab.log_end(1)
 
         end(3)
-        self.wait_for(exporter, 'corosync_members', 2)
+        exporter.wait_for('corosync_members', 2)
         page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_node_member', node_id='3', node='node3'), 0)
         self.assertEqual(page.value('corosync_node_leaves_total', node_id='3'), 1)
@@ -77,7 +77,7 @@ class MembershipTest(case.ClusterCase):
         self.assertEqual(page.value('corosync_votequorum_margin_votes'), 0)
 
         self.lab.start(3)
-        self.wait_for(exporter, 'corosync_members', 3)
+        exporter.wait_for('corosync_members', 3)
         page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_node_joins_total', node_id='3'), 1)
         self.assertEqual(page.value('corosync_node_leaves_total', node_id='3'), 1)
@@ -91,8 +91,8 @@ class MembershipTest(case.ClusterCase):
         position = self.lab.log_end(3)
 
         self.lab.cut(3)
-        self.wait_for(minority, 'corosync_quorate', 0)
-        self.wait_for(majority, 'corosync_members', 2)
+        minority.wait_for('corosync_quorate', 0)
+        majority.wait_for('corosync_members', 2)
         first = self.assert_agrees(minority)
         self.assertEqual(self.assert_agrees(majority).value('corosync_quorate'), 1)
         self.assertEqual(first.value('corosync_members'), 1)
@@ -102,8 +102,7 @@ class MembershipTest(case.ClusterCase):
                            first.value('corosync_quorum_lost_seconds_total'),
                            'the time without quorum grows while it lasts')
 
-        self.lab.heal(3)
-        self.wait_for(minority, 'corosync_quorate', 1)
+        self.lab.mend()
         page = self.assert_agrees(minority)
         self.assert_history_is_as_logged(page, 3, position)
         for other in '12':
@@ -119,10 +118,8 @@ class MembershipTest(case.ClusterCase):
 
         # Wait for corosync's log and not for the page, because the test must not scrape meanwhile.
         self.lab.cut(3)
-        wait_until(lambda: self._flips(3, position) == [False], case.NOTICE_SECONDS, 'a loss')
-        self.lab.heal(3)
-        wait_until(lambda: self._flips(3, position) == [False, True], case.NOTICE_SECONDS,
-                   'a recovery')
+        self.lab.mend()
+        self.assertEqual(self._flips(3, position), [False, True])
 
         page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_quorate'), 1)
@@ -152,7 +149,7 @@ class MembershipTest(case.ClusterCase):
         self.addCleanup(self.lab.run, 1, 'corosync-quorumtool', '-e', 3)
 
         self.lab.run(1, 'corosync-quorumtool', '-e', 5)
-        self.wait_for(exporter, 'corosync_votequorum_expected_votes', 5)
+        exporter.wait_for('corosync_votequorum_expected_votes', 5)
         page = self.assert_agrees(exporter)
 
         self.assertEqual(page.value('corosync_votequorum_expected_votes'), 5)
@@ -168,7 +165,7 @@ class MembershipTest(case.ClusterCase):
         for votes in (3, 1):
             with self.subTest(votes=votes):
                 self.lab.run(1, 'corosync-quorumtool', '-n', 2, '-v', votes)
-                self.wait_for(exporter, 'corosync_node_votes', votes, node_id='2')
+                exporter.wait_for('corosync_node_votes', votes, node_id='2')
                 self.assert_agrees(exporter)
 
 

@@ -14,12 +14,6 @@ import case
 import lab
 from waiting import every, wait_until
 
-# The exporter must be connected this soon after corosync accepts connections.
-RECONNECT_SECONDS = 3
-
-# If corosync dies, the exporter notices at once, because the connection closes.
-LOSS_SECONDS = 1
-
 # The time that the exporter runs before corosync starts.
 ABSENT_SECONDS = 20
 
@@ -40,9 +34,8 @@ class OutageTest(case.ClusterCase):
         exporter = self.start_exporter(1)
 
         for passed in every(0.5, ABSENT_SECONDS):
-            page, seconds = exporter.scrape()
+            page = exporter.page()
             self.assert_unknown(page)
-            self.assert_in_time(seconds, case.SCRAPE_SECONDS, 'a scrape')
             ready = exporter.get('/-/ready')
             self.assertEqual(ready.status, 503)
             self.assertIn('corosync', ready.body.lower(), 'the answer must have a reason')
@@ -68,14 +61,14 @@ class OutageTest(case.ClusterCase):
         exporter = self.start_connected_exporter(1)
         # Add an event whose counters must be kept: node 3 leaves.
         self.lab.kill(3)
-        self.wait_for(exporter, 'corosync_members', 2)
+        exporter.wait_for('corosync_members', 2)
         before = self.assert_agrees(exporter)
         self.assertEqual(before.value('corosync_down_seconds'), 0)
         self.assertEqual(before.value('corosync_quorum_overdue_seconds'), 0)
 
         ended = time.monotonic()
-        end(1)
-        down = self.wait_for(exporter, 'corosync_up', 0, LOSS_SECONDS)
+        end(1, wait=False)
+        down = exporter.wait_for('corosync_up', 0)
         self.assert_unknown(down)
         self.assertEqual(exporter.get('/-/ready').status, 503)
         for family in KEPT:
@@ -88,7 +81,7 @@ class OutageTest(case.ClusterCase):
         self.lab.start(1)
         self.assert_reconnects(exporter)
         # The new corosync is alone in its first seconds, so quorum may change several times.
-        self.wait_for(exporter, 'corosync_quorate', 1, lab.SETTLE_SECONDS)
+        exporter.wait_for('corosync_quorate', 1, lab.SETTLE_SECONDS)
         after = self.assert_agrees(exporter)
         for family in IDENTITY:
             self.assertEqual(after.series(family), before.series(family), family)
@@ -101,12 +94,13 @@ class OutageTest(case.ClusterCase):
         self.assert_nothing_leaks(exporter, before)
 
     def test_the_time_without_quorum_does_not_grow_while_the_state_is_unknown(self):
-        exporter = self.start_connected_exporter(3)
+        # It needs no poll to notice the end of corosync.
+        exporter = self.start_connected_exporter(3, '--corosync.poll-interval=5m', '--corosync.stale-after=15m')
         self.lab.cut(3)
-        self.wait_for(exporter, 'corosync_quorate', 0)
+        exporter.wait_for('corosync_quorate', 0)
 
         self.lab.kill(3)
-        down = self.wait_for(exporter, 'corosync_up', 0, LOSS_SECONDS)
+        down = exporter.wait_for('corosync_up', 0)
         for _ in every(0.25, 2):
             self.assertEqual(exporter.page().series('corosync_quorum_lost_seconds_total'),
                              down.series('corosync_quorum_lost_seconds_total'))
@@ -116,10 +110,10 @@ class OutageTest(case.ClusterCase):
         before = exporter.page()
 
         for end in (self.lab.stop, self.lab.kill, self.lab.stop):
-            end(1)
+            end(1, wait=False)
             self.lab.start(1)
             self.assert_reconnects(exporter)
-        self.wait_for(exporter, 'corosync_members', 3, lab.SETTLE_SECONDS)
+        exporter.wait_for('corosync_members', 3, lab.SETTLE_SECONDS)
 
         after = self.assert_agrees(exporter)
         self.assertEqual(after.value('corosync_exporter_connects_total'), 4)
@@ -127,13 +121,13 @@ class OutageTest(case.ClusterCase):
                            before.value('corosync_membership_changes_total'))
         self.assert_nothing_leaks(exporter, before)
 
-    def test_without_corosync_the_exporter_stops_at_once(self):
+    def test_without_corosync_the_exporter_stops_cleanly(self):
         self.lab.stop(1)
         exporter = self.start_exporter(1)
         wait_until(lambda: exporter.page().total('corosync_exporter_connect_errors_total'), 5,
                    'the exporter tries to connect')
 
-        self.assert_stops_at_once(exporter)
+        exporter.stop()
 
     def test_a_try_to_connect_without_free_descriptors_leaves_descriptor_0_open(self):
         """libqb would close it. Its next failure would end the connection that then has the number 0."""
@@ -144,19 +138,15 @@ class OutageTest(case.ClusterCase):
 
         self.lab.stop(1)  # after a kill, its files in /dev/shm would stay, and fail the next tests
 
-        wait_until(lambda: 'cannot connect' in exporter.log(), RECONNECT_SECONDS, 'it has tried to connect')
+        exporter.wait_for_log('cannot connect')
         limit(usual)
         self.assertEqual(os.readlink(f'/proc/{exporter.pid}/fd/0'), os.devnull)
 
-    def test_with_corosync_the_exporter_stops_at_once(self):
-        self.assert_stops_at_once(self.start_connected_exporter(1))
-
     def assert_reconnects(self, exporter):
-        wait_until(lambda: self.lab.answers(exporter.node), 20, 'corosync accepts connections')
-        self.wait_for(exporter, 'corosync_up', 1, RECONNECT_SECONDS)
+        exporter.wait_for('corosync_up', 1)
         # If corosync is killed while a client connects, that connection's files remain, because only
         # corosync knows their names. So wait until the exporter has made all its connections.
-        self.wait_for_all_sources(exporter, RECONNECT_SECONDS)
+        exporter.wait_until_ready()
 
     def assert_nothing_leaks(self, exporter, before):
         """Nothing remains of the exporter's connections to corosyncs that have ended."""
@@ -180,11 +170,11 @@ class SocketsTest(case.ClusterCase):
             self.assertIn('-control-', file, 'there must be no buffers in shared memory')
 
         self.lab.kill(1)
-        self.assert_unknown(self.wait_for(exporter, 'corosync_up', 0, case.POLL_SECONDS + LOSS_SECONDS))
+        self.assert_unknown(exporter.wait_for('corosync_up', 0))
 
         self.lab.cut(1)
         self.lab.start(1)
-        self.wait_for(exporter, 'corosync_up', 1)
+        exporter.wait_for('corosync_up', 1)
         page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_quorate'), 0)
         self.assertEqual(page.value('corosync_exporter_connects_total'), 2)

@@ -8,7 +8,7 @@ import sys
 sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
-from prometheus import PrometheusCase
+from prometheus import WithPrometheus
 from waiting import wait_until
 
 CONF = '''
@@ -21,7 +21,7 @@ scrape_configs:
 '''
 
 
-class PrometheusTest(PrometheusCase):
+class PrometheusTest(WithPrometheus, case.ClusterCase):
     def test_promtool_accepts_a_real_page(self):
         page = self.start_connected_exporter(1).page()
 

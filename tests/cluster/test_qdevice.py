@@ -44,7 +44,7 @@ class QdeviceTest(case.ClusterCase):
     def test_a_device_that_votes_is_shown_on_each_node(self):
         for node in self.lab.nodes:
             with self.subTest(node=node):
-                page = self.assert_agrees(self.start_exporter(node))
+                page = self.start_connected_exporter(node).page()
 
                 for member in '12':
                     for family in ('registered', 'alive', 'casting_vote'):
@@ -90,8 +90,8 @@ class QdeviceTest(case.ClusterCase):
         position = self.lab.log_end(1)
 
         self.lab.kill(2)
-        self.wait_for(exporter, 'corosync_members', 1, 2 * case.NOTICE_SECONDS)
-        self.wait_for(exporter, 'corosync_sync_in_progress', 0, SYNC_TIMEOUT_SECONDS + 2)
+        exporter.wait_for('corosync_members', 1, 2 * case.NOTICE_SECONDS)
+        exporter.wait_for('corosync_sync_in_progress', 0, SYNC_TIMEOUT_SECONDS + 2)
         page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_quorate'), 1)
         self.assertEqual(page.value('corosync_votequorum_present_votes'), 2)
@@ -104,7 +104,7 @@ class QdeviceTest(case.ClusterCase):
         self.assertEqual(page.value('corosync_node_votes', node_id='2'), 1)
 
         self.device.kill_arbiter()
-        self.wait_for(exporter, 'corosync_quorate', 0, VOTE_SECONDS)
+        exporter.wait_for('corosync_quorate', 0, VOTE_SECONDS)
         page = self.assert_agrees(exporter, case.POLL_SECONDS)
         self.assertEqual(page.value('corosync_qdevice_casting_vote', node_id='1'), 0)
         self.assertEqual(page.value('corosync_quorum_losses_total'), 1)
@@ -123,7 +123,7 @@ class QdeviceTest(case.ClusterCase):
         self.assertEqual(warnings(exporter), MISSED_ON_BOTH)
 
         self.lab.reload(self.lab.conf(device=None))
-        self.wait_for(exporter, 'corosync_qdevice_info', None)
+        exporter.wait_for('corosync_qdevice_info', None)
         self.assert_agrees(exporter)
         self.assertEqual(warnings(exporter), [])
 
@@ -132,7 +132,7 @@ class QdeviceTest(case.ClusterCase):
 
     def _wait_for_vote(self, exporter, casting, node=1):
         """Waits until the page shows that the node's device votes (1) or not (0). Returns the page."""
-        self.wait_for(exporter, 'corosync_qdevice_casting_vote', casting, VOTE_SECONDS, node_id=str(node))
+        exporter.wait_for('corosync_qdevice_casting_vote', casting, VOTE_SECONDS, node_id=str(node))
         return self.assert_agrees(exporter)
 
 

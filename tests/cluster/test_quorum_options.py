@@ -19,7 +19,7 @@ class TwoNodeTest(case.ClusterCase):
 
         self.lab.cut(2)
         for exporter in exporters.values():
-            self.wait_for(exporter, 'corosync_members', 1)
+            exporter.wait_for('corosync_members', 1)
         pages = {node: self.assert_agrees(exporter) for node, exporter in exporters.items()}
 
         for node, page in pages.items():
@@ -37,13 +37,13 @@ class TwoNodeTest(case.ClusterCase):
         exporter = self.start_exporter(1)
 
         self.lab.start(1)
-        self.wait_for(exporter, 'corosync_votequorum_waiting_for_all', 1)
+        exporter.wait_for('corosync_votequorum_waiting_for_all', 1)
         page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_quorate'), 0)
         self.assertEqual(page.value('corosync_votequorum_margin_votes'), 0, 'votes alone would do')
 
         self.lab.start(2)
-        self.wait_for(exporter, 'corosync_quorate', 1)
+        exporter.wait_for('corosync_quorate', 1)
         page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_votequorum_waiting_for_all'), 0)
         self.assertEqual(page.value('corosync_quorum_changes_total'), 1)
@@ -58,8 +58,8 @@ class AutoTieBreakerTest(case.ClusterCase):
         other = self.start_connected_exporter(2)
 
         self.lab.cut(2)
-        self.wait_for(favoured, 'corosync_members', 1)
-        self.wait_for(other, 'corosync_quorate', 0)
+        favoured.wait_for('corosync_members', 1)
+        other.wait_for('corosync_quorate', 0)
 
         page = self.assert_agrees(favoured)
         self.assertEqual(page.value('corosync_votequorum_flag', flag='auto_tie_breaker'), 1)
@@ -76,7 +76,7 @@ class LastManStandingTest(case.ClusterCase):
         exporter = self.start_connected_exporter(1)
 
         self.lab.kill(4)
-        self.wait_for(exporter, 'corosync_members', 3)
+        exporter.wait_for('corosync_members', 3)
         wait_until(lambda: self.lab.status(1).expected == 3, 5, 'corosync expects 3 votes')
 
         page = self.assert_agrees(exporter, case.POLL_SECONDS + case.AGREE_SECONDS)
@@ -87,7 +87,7 @@ class LastManStandingTest(case.ClusterCase):
 
         # When node 4 returns, each node raises its own expected votes, and does not report this to the others.
         self.lab.start(4)
-        self.wait_for(exporter, 'corosync_votequorum_expected_votes', 4)
+        exporter.wait_for('corosync_votequorum_expected_votes', 4)
         self.assert_agrees(exporter)
         warnings = exporter.status()['warnings']
         self.assertEqual([warning for warning in warnings if warning['kind'] == 'expected_votes_differ'], [])
@@ -99,7 +99,7 @@ class LastManStandingTest(case.ClusterCase):
         exporter = self.start_exporter(1)
         for node in (1, 2, 3):
             self.lab.start(node)
-        self.wait_for(exporter, 'corosync_members', 3)
+        exporter.wait_for('corosync_members', 3)
         return exporter
 
     def test_a_majority_that_waits_for_all_is_not_quorate(self):
@@ -111,25 +111,25 @@ class LastManStandingTest(case.ClusterCase):
         self.assertEqual(page.value('corosync_node_member', node_id='4'), 0, 'never seen')
 
         self.lab.start(4)
-        self.wait_for(exporter, 'corosync_quorate', 1)
+        exporter.wait_for('corosync_quorate', 1)
         page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_votequorum_waiting_for_all'), 0)
 
     def test_the_wait_can_be_cancelled_while_the_exporter_is_connected(self):
         """Corosync 3.1.7 and 3.1.9 crash at this command if a client tracks all keys of quorum."""
         exporter = self.start_all_but_the_last()
-        self.wait_for(exporter, 'corosync_votequorum_waiting_for_all', 1)
-        self.wait_until_read(exporter)
+        exporter.wait_for('corosync_votequorum_waiting_for_all', 1)
+        exporter.wait_until_ready()
         # This is what `pcs quorum unblock` runs.
         cancelled = self.lab.run(1, 'corosync-cmapctl', '-s', 'quorum.cancel_wait_for_all', 'u8', '1')
         self.assertIsNotNone(cancelled, 'corosync has crashed')
-        self.wait_for(exporter, 'corosync_quorate', 1)
+        exporter.wait_for('corosync_quorate', 1)
         self.assertEqual(exporter.page().value('corosync_exporter_connects_total'), 1)
 
     def test_a_node_that_is_cut_off_has_lost_quorum_and_does_not_wait_for_all(self):
         exporter = self.start_connected_exporter(4)
         self.lab.cut(4)
-        self.wait_for(exporter, 'corosync_quorate', 0)
+        exporter.wait_for('corosync_quorate', 0)
         wait_until(lambda: self.lab.cmap(4).get('runtime.votequorum.wait_for_all_status') == '1', 5,
                    "corosync's own status says that it waits")
         page = self.assert_agrees(exporter)
@@ -140,7 +140,7 @@ class LastManStandingTest(case.ClusterCase):
         wait_until(lambda: self.lab.status(1).expected == 3, 5, 'the others expect 3 votes')
         self.lab.stop(3)
         self.lab.heal(4)
-        self.wait_for(exporter, 'corosync_quorate', 1)
+        exporter.wait_for('corosync_quorate', 1)
 
 
 if __name__ == '__main__':

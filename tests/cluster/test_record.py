@@ -22,15 +22,13 @@ def kinds(entries):
     return [event['kind'] for entry in reversed(entries) for event in entry['events']]
 
 
-class ResetTest(RecordCase):
+class RecordTest(RecordCase):
     def test_a_reset_right_after_the_loss_of_quorum_leaves_the_loss_on_the_page(self):
         witness = self.make_machine(2)
         other = self.start_connected(witness, 2)
         before = self.start_connected()
         self.lab.cut(1)
-        lost = self.wait_for(before, 'corosync_quorate', 0).value('corosync_quorum_last_change_timestamp_seconds')
-        time.sleep(max(0.0, lost + 0.5 - time.time()))
-        # On a busy disk it may take longer; tests/benchmark measures it.
+        lost = before.wait_for('corosync_quorate', 0).value('corosync_quorum_last_change_timestamp_seconds')
         wait_until(lambda: time.time() - before.page().value('corosync_exporter_storage_unsynced_seconds') > lost + 0.1,
                    RETRY_SECONDS, 'the loss is synced')
         unsynced = self.machine.outside(self.machine.path / 'unsynced')
@@ -58,7 +56,7 @@ class ResetTest(RecordCase):
         self.assertEqual(again.page().value('corosync_host_last_reset_detected_timestamp_seconds'), detected)
 
         wait_until(lambda: again.get('/api/v1/report').body == self.report(), 5, 'both reports are the same')
-        self.wait_for(other, 'corosync_members', 2)
+        other.wait_for('corosync_members', 2)
         self.wait_until_synced(other)
         merged = subprocess.run(['sort'], input=self.report() + self.report(witness), env={'LC_ALL': 'C'},
                                 capture_output=True, text=True, check=True).stdout
@@ -98,18 +96,18 @@ class ResetTest(RecordCase):
             self.assertEqual((done.returncode, done.stdout), (code, ''))
             self.assertIn(words, done.stderr)
 
+    # --- bad disks ---
 
-class BadDiskTest(RecordCase):
     def test_a_stalled_disk_delays_no_callback_and_no_scrape_and_loses_nothing(self):
         running = self.start_connected()
         with self.machine.stalled():
             self.lab.cut(1)
-            self.wait_for(running, 'corosync_quorate', 0)
+            running.wait_for('corosync_quorate', 0)
             answer = running.get('/api/v1/report')
             self.assertEqual((answer.status, answer.body), (503, 'No report: the disk does not answer.\n'))
             self.assertGreater(running.page().value('corosync_exporter_storage_unsynced_seconds'), 4)
             self.lab.heal(1)
-            self.wait_for(running, 'corosync_quorate', 1)
+            running.wait_for('corosync_quorate', 1)
             self.assertNotIn('quorum_lost', [entry['kind'] for entry in self.machine.entries()])
         self.wait_until_synced(running)
         entries = self.machine.entries()
@@ -134,9 +132,9 @@ class BadDiskTest(RecordCase):
                        case.NOTICE_SECONDS, 'a write waits for the disk')
             os.kill(running.pid, signal.SIGTERM)
             wait_until(is_closed, case.NOTICE_SECONDS, 'the port is closed')
-            time.sleep(2)
-            self.assertRaises(ConnectionRefusedError, running.connect)
-            self.assertIn('waiting for the disk', running.log())
+            running.wait_for_log('waiting for the disk')
+            for _ in every(0.5, 2):
+                self.assertRaises(ConnectionRefusedError, running.connect)
         wait_until(lambda: os.waitid(os.P_PID, running.pid, os.WEXITED | os.WNOHANG | os.WNOWAIT), RETRY_SECONDS,
                    'the exporter has ended')
         running.stop()
@@ -146,15 +144,15 @@ class BadDiskTest(RecordCase):
     def test_a_second_exporter_and_a_read_only_disk_are_reported_and_mended(self):
         first = self.start_connected()
         second = self.start_exporter(1, self.machine.flag)
-        self.wait_for(second, 'corosync_exporter_storage_up', 0)
-        self.wait_for(second, 'corosync_quorate', 1)
-        self.assertIn(f'another exporter uses {self.machine.path}', second.log())
+        second.wait_for('corosync_exporter_storage_up', 0)
+        second.wait_for('corosync_quorate', 1)
+        second.wait_for_log(f'another exporter uses {self.machine.path}')
         second.stop()
 
         self.machine.reset(first)
         with self.machine.read_only():
             third = self.start_exporter(1, self.machine.flag)
-            self.wait_for(third, 'corosync_exporter_storage_up', 0)
+            third.wait_for('corosync_exporter_storage_up', 0)
             self.assertEqual(self.resets_of(third), NO_RESETS | {'held': 1})
             self.assertIn('Read-only file system', str(third.status()['warnings']))
         self.wait_until_synced(third)
@@ -164,8 +162,8 @@ class BadDiskTest(RecordCase):
         running = self.start_connected()
         with self.machine.full():
             other = self.start_exporter(1, f'{self.machine.flag}-other')
-            self.wait_for(other, 'corosync_exporter_storage_up', 0)
-            wait_until(lambda: 'No space left on device' in other.log(), case.NOTICE_SECONDS, 'the log says why')
+            other.wait_for('corosync_exporter_storage_up', 0)
+            other.wait_for_log('No space left on device')
             for _ in every(0.1, 1):
                 self.assertEqual(running.page().value('corosync_exporter_storage_up'), 1)
             running.stop()

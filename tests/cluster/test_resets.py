@@ -28,14 +28,14 @@ class ResetsTest(RecordCase):
         """The exporter starts before corosync."""
         running = self.start()
         self.lab.start(1)
-        self.wait_for(running, 'corosync_members', 3, case.RETURN_SECONDS)
-        self.wait_until_read(running)
+        running.wait_for('corosync_members', 3, case.RETURN_SECONDS)
+        running.wait_until_ready()
         return running
 
     def test_an_ordinary_shutdown_and_boot_leave_no_warning(self):
         before = self.start_connected()
         self.lab.stop(1)
-        self.wait_for(before, 'corosync_up', 0)
+        before.wait_for('corosync_up', 0)
         before.stop()
         self.machine.boot()
         after = self.boot()
@@ -50,7 +50,7 @@ class ResetsTest(RecordCase):
     def test_a_reset_after_an_early_return_does_not_hide_the_first(self):
         first = self.start_connected()
         self.lab.cut(1)
-        self.wait_for(first, 'corosync_quorate', 0)
+        first.wait_for('corosync_quorate', 0)
         self.wait_until_synced(first)
         self.machine.reset(first)
         self.lab.heal(1)
@@ -59,9 +59,9 @@ class ResetsTest(RecordCase):
         self.assertEqual(second.page().value('corosync_host_resets_in_a_row'), 1)
         self.assertNotIn(BY_WATCHDOG, second.page().families())
         with self.machine.watchdog(bootstatus=32):
-            self.wait_for(second, BY_WATCHDOG, 1, RETRY_SECONDS)
+            second.wait_for(BY_WATCHDOG, 1, RETRY_SECONDS)
         self.lab.kill(1)
-        self.wait_for(second, 'corosync_up', 0)
+        second.wait_for('corosync_up', 0)
         self.wait_until_synced(second)
         self.machine.reset(second)
 

@@ -3,18 +3,19 @@
 """Changes one setting of corosync.conf(5), and asks `may-stop --strict --local`: before a reload, after it, and with
 exporters that started after it. Each yes is put to the test by a restart of that node.
 
-COROSYNC_EXPORTER_SETTINGS selects them: SEED:COUNT (default 1:3), or all."""
+COROSYNC_EXPORTER_SETTINGS selects others than SAMPLE: SEED:COUNT, or all."""
 
+import contextlib
 import os
 import random
+import re
 import sys
-import time
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lab
-from maintenance import MaintenanceCase, address_of
+from maintenance import PASSING, MaintenanceCase, address_of
 from waiting import wait_until
 
 NODE = 3
@@ -65,9 +66,20 @@ CHANGES = {
     'a log file in no directory': text('/var/log/corosync/', '/none/'),
 }
 
+# With the answers that they must get. A reload applies those with a yes.
+SAMPLE = {
+    'token: 2000': [False, True, True],
+    'config_version: 6': [False, True, True],
+    'crypto_hash: sha512': [False] + 2 * [not lab.IS_COROSYNC_2],
+    'provider: other': [False] * 3,
+    'its entry': [False] * 3,
+}
+
 
 def chosen():
-    choice = os.environ.get('COROSYNC_EXPORTER_SETTINGS', '1:3')
+    choice = os.environ.get('COROSYNC_EXPORTER_SETTINGS')
+    if not choice:
+        return list(SAMPLE)
     if choice == 'all':
         return list(CHANGES)
     seed, count = map(int, choice.split(':'))
@@ -75,24 +87,36 @@ def chosen():
 
 
 class RestartsTest(MaintenanceCase):
-    CONF = {'totem': {'config_version': 5}}
+    CONF = {'totem': {'config_version': 5}, 'log_to_file': True}
 
     def start_anew(self):
         for exporter in self._exporters:
             exporter.stop()
         self._exporters = []
-        self.start_exporters()
+        self.start_exporters(ready=False)
+
+    def write(self, conf):
+        """Returns once the exporters have read it. They show no version of the file, so a broken one comes first."""
+        for text, is_broken in (('totem {\n', True), (conf, False)):
+            for node in self.lab.nodes:
+                new = self.lab.etc(node) / 'new'
+                new.write_text(text)
+                new.replace(new.with_name('corosync.conf'))
+            for exporter in self.exporters.values():
+                wait_until(lambda: ('line 1 of' in str(exporter.status()['configuration'])) == is_broken,
+                           case.NOTICE_SECONDS, 'the exporter has read the file')
 
     def says_yes(self):
-        """What it says once the exporters have read the change."""
-        time.sleep(2)
-        for _ in range(10):
-            done = self.run_script(NODE, ['--strict', '--local'])
-            passing = ('is busy', 'been read yet', 'no recent proof', 'answered yet')
-            if not any(words in done.stdout for words in passing):
-                break
-            time.sleep(1)
-        return done.returncode == 0
+        """Some changes end corosync, or keep it busy for good. The script must then still say no."""
+        def answer():
+            return self.run_script(NODE, ['--strict', '--local'])
+
+        with contextlib.suppress(AssertionError):
+            for exporter in self.exporters.values():
+                exporter.fresh_page()
+            return wait_until(lambda: not re.search(f'{PASSING}|answered yet', (done := answer()).stdout) and done,
+                              case.NOTICE_SECONDS, 'the answer lasts', pause=0.5).returncode == 0
+        return answer().returncode == 0
 
     def assert_it_comes_back(self):
         self.lab.stop(NODE)
@@ -103,8 +127,8 @@ class RestartsTest(MaintenanceCase):
 
     def try_out(self, conf):
         """Returns the three answers."""
-        for node in self.lab.nodes:
-            (self.lab.etc(node) / 'corosync.conf').write_text(conf)
+        self.wait_for_script(NODE, ['--strict', '--local'], 0)
+        self.write(conf)
         answers = [self.says_yes()]
         if answers[0]:
             self.assert_it_comes_back()
@@ -124,8 +148,10 @@ class RestartsTest(MaintenanceCase):
             with self.subTest(name):
                 self.lab.restart(self.lab.conf(), kills=True)
                 self.start_anew()
-                self.wait_for_script(NODE, ['--strict', '--local'], 0)
-                print(f'{name}: {self.try_out(CHANGES[name](self.lab.conf()))}', flush=True)
+                answers = self.try_out(CHANGES[name](self.lab.conf()))
+                print(f'{name}: {answers}', flush=True)
+                if name in SAMPLE:
+                    self.assertEqual(answers, SAMPLE[name])
 
 
 if __name__ == '__main__':

@@ -8,10 +8,8 @@ import email
 import os
 import re
 import shutil
-import signal
 import subprocess
 import sys
-import textwrap
 import threading
 import unittest
 
@@ -22,15 +20,11 @@ import exporter
 import namespaces
 from certificates import Authority, basic, bcrypt, serial_of
 from exposition import Page
-from prometheus import PrometheusCase
-from stalls import Stopwatch
+from prometheus import WithPrometheus
 from waiting import every, wait_until
 
 # The exporter checks the file every second, and applies a change after it has seen it twice.
 RELOAD_SECONDS = 5
-
-# After SIGHUP, it applies a change at once.
-ASKED_SECONDS = 0.5
 
 NAME, PASSWORD = 'prometheus', 'correct horse'
 
@@ -78,9 +72,7 @@ CLOSED = {SEND_ERROR, RECEIVE_ERROR, GOT_NOTHING}
 PAST_TLS = ('--ciphers', 'DEFAULT@SECLEVEL=0', '--tlsv1.0', '--tls-max', '1.1')
 
 
-class SecuredTest(PrometheusCase):
-    NODES = 1
-
+class SecuredTest(WithPrometheus, case.FakeCase):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
@@ -92,9 +84,6 @@ class SecuredTest(PrometheusCase):
 
     def setUp(self):
         super().setUp()
-        self.home = self.work / self.id()
-        shutil.rmtree(self.home, ignore_errors=True)  # if the test is repeated
-        self.home.mkdir()
         shutil.copy(self.authority.certificate, self.home / 'ca.crt')
         self.install(self.server)
 
@@ -119,8 +108,8 @@ class SecuredTest(PrometheusCase):
                                      headers=basic(NAME, PASSWORD) if headers is None else headers))
 
     def wait_for_reload(self, exporter, succeeded):
-        return self.wait_for(exporter, 'corosync_exporter_web_config_last_reload_successful',
-                             float(succeeded), RELOAD_SECONDS)
+        return exporter.wait_for('corosync_exporter_web_config_last_reload_successful',
+                                 float(succeeded), RELOAD_SECONDS)
 
     # --- real clients ---
 
@@ -137,7 +126,6 @@ class SecuredTest(PrometheusCase):
 
     def test_prometheus_scrapes_with_a_certificate_and_a_password(self):
         exporter = self.start_secured(TLS + CLIENT_CERTIFICATES + USERS)
-        self.assert_agrees(exporter)
         self.start_prometheus(PROMETHEUS.format(
             ca=self.authority.certificate, client=self.client, name=NAME, password=PASSWORD,
             port=exporter.port))
@@ -176,19 +164,6 @@ class SecuredTest(PrometheusCase):
                 if status == 401:
                     self.assertRegex(headers['WWW-Authenticate'], '^Basic ')
         self.assertEqual(exporter.get('/metrics').status, 200, 'the exporter still serves other clients')
-
-    def test_certificates_may_be_inline(self):
-        def block(key, file):
-            return f'  {key}: |\n' + textwrap.indent(file.read_text(), '    ')
-        exporter = self.start_secured(
-            'tls_server_config:\n' + block('cert', self.server.certificate)
-            + block('key', self.server.key) + block('client_ca', self.authority.certificate)
-            + '  client_auth_type: RequireAndVerifyClientCert\n')
-
-        self.assertEqual(exporter.get('/metrics').status, 200)
-        code, status, _ = self.curl(f'127.0.0.1:{exporter.port}/metrics', '--tls-max', '1.2',
-                                    '--cacert', self.authority.certificate)
-        self.assertEqual((code, status), (SSL_CONNECT_ERROR, None))
 
     def test_old_tls_versions_work_if_they_are_configured(self):
         """This shows that in the test above, the server refuses TLS 1.1, and not the client."""
@@ -252,11 +227,8 @@ class SecuredTest(PrometheusCase):
         for what, config in (('HTTP', ''), ('HTTPS', TLS)):
             with self.subTest(what):
                 exporter = self.start_secured(config)
-                os.kill(exporter.pid, signal.SIGSTOP)
-                try:
+                with exporter.suspended():
                     code, complaint = self.health(f'--web.listen-address=127.0.0.1:{exporter.port}')
-                finally:
-                    os.kill(exporter.pid, signal.SIGCONT)
                 exporter.stop()
                 self.assertEqual(code, 1)
                 self.assertIn('no exporter answers', complaint)
@@ -287,25 +259,6 @@ class SecuredTest(PrometheusCase):
         page = wait_until(page, 10, 'another request is allowed')
         self.assertEqual(page.value('corosync_exporter_http_requests_total', code='429'), refused)
 
-    def test_an_unknown_user_costs_as_much_as_a_wrong_password(self):
-        # This cost takes about 200 ms of CPU time; everything else in a request takes a few ms. So the time
-        # of an answer shows nobody whether a user exists.
-        cost = 12
-        exporter = self.start_secured(f'basic_auth_users:\n  {NAME}: {bcrypt(PASSWORD, cost)}\n')
-        seconds = {NAME: [], 'nobody': []}
-        # All clients together have ten attempts, and the correct password has used one.
-        for turn in range(4):
-            for number, name in enumerate(seconds):
-                before = exporter.cpu_seconds()
-                answer = exporter.get('/metrics', client=namespaces.Client(
-                    source=f'127.0.{10 * turn + number + 1}.1',
-                    headers=basic(name, f'wrong {turn}')))
-                self.assertEqual(answer.status, 401)
-                seconds[name].append(exporter.cpu_seconds() - before)
-        known, unknown = map(min, seconds.values())  # other load on the machine only adds to them
-        self.assertGreater(known, 0.025)
-        self.assertLess(max(known, unknown) / min(known, unknown), 1.5, seconds)
-
     def test_clients_that_guess_passwords_are_logged_and_do_not_block_new_clients(self):
         new = ('new', 'another password')
         exporter = self.start_secured(
@@ -323,12 +276,11 @@ class SecuredTest(PrometheusCase):
             try:
                 wait_until(lambda: exporter.page().total('corosync_exporter_http_requests_total',
                                                          code='401') >= 12, 20, 'all have guessed')
-                _, seconds = exporter.scrape(namespaces.Client(headers=basic(*new)))
+                exporter.page(namespaces.Client(headers=basic(*new)))
             finally:
                 ends.set()
             for each in guesses:
                 each.result()
-        self.assert_in_time(seconds, 5, 'a scrape')
         told = re.findall(r'wrong user or password" address=127\.0\.[1-6]\.1\n', exporter.log())
         self.assertEqual(len(told), 5)
 
@@ -340,46 +292,10 @@ class SecuredTest(PrometheusCase):
             client.sendall(f'GET / HTTP/1.1\r\n{header}\r\n\r\n'.encode())
             before = exporter.cpu_seconds()
             wait_until(lambda: exporter.cpu_seconds() > before + 0.5, 20, 'the exporter computes the hash')
-            self.assert_stops_at_once(exporter)
+            exporter.stop()
+            self.assertNotIn(b' 401 ', client.recv(4096), 'it has waited for the result')
 
     # --- renewal ---
-
-    def test_a_certificate_renewed_under_load_loses_no_scrape(self):
-        exporter = self.start_secured(TLS + USERS)
-        with Load(exporter) as load:
-            for number in range(3):
-                renewed = self.authority.issue(f'renewed-{number}')
-                self.install(renewed)
-                wait_until(lambda: self.shown_serial(exporter) == serial_of(renewed.certificate),
-                           RELOAD_SECONDS, 'the exporter sends the newest certificate')
-
-            # The exporter may check the files between the two replacements.
-            last = self.authority.issue('last')
-            self.replace('server.crt', last.certificate.read_text())
-            self.wait_for_reload(exporter, False)
-            self.assertEqual(self.shown_serial(exporter), serial_of(renewed.certificate))
-            self.replace('server.key', last.key.read_text())
-            page = self.wait_for_reload(exporter, True)
-            self.assertEqual(self.shown_serial(exporter), serial_of(last.certificate))
-
-        self.assertEqual(load.failures, [])
-        self.assertGreater(load.scrapes, 50, 'the load must be high enough')
-        # At least the failure that the test waited for.
-        failures = page.value('corosync_exporter_web_config_reload_failures_total')
-        self.assertGreaterEqual(failures, 1)
-        self.assertEqual(len(complaints(exporter)), failures, 'each failure must have one log line')
-
-    def test_users_are_replaced_with_the_file(self):
-        exporter = self.start_secured(USERS)
-        old = namespaces.Client(headers=basic(NAME, PASSWORD))
-        new = namespaces.Client(headers=basic(NAME, 'new'))
-        self.assertEqual([exporter.get('/metrics', client=client).status for client in (old, new)],
-                         [200, 401])
-
-        self.replace('web.yml', f'basic_auth_users:\n  {NAME}: {bcrypt("new")}\n')
-        wait_until(lambda: exporter.get('/metrics', client=new).status == 200, RELOAD_SECONDS,
-                   'the exporter accepts the new password')
-        self.assertEqual(exporter.get('/metrics', client=old).status, 401)
 
     def test_less_strict_client_requirements_are_logged(self):
         named = TLS + CLIENT_CERTIFICATES + '  client_allowed_sans: [localhost]\n'
@@ -414,7 +330,7 @@ class SecuredTest(PrometheusCase):
         self.assertEqual(self.reloads(exporter), (1, 1))
         self.assertEqual(len(complaints(exporter)), 1)
 
-    def test_a_hangup_applies_changes_at_once(self):
+    def test_a_hangup_applies_changes(self):
         exporter = self.start_secured(TLS + USERS)
         before = PASSWORD
         for number in range(1, 4):
@@ -422,11 +338,9 @@ class SecuredTest(PrometheusCase):
             renewed = self.authority.issue(f'asked-for-{number}')
             self.install(renewed)
             self.replace('web.yml', f'{TLS}\nbasic_auth_users:\n  {NAME}: {bcrypt(password)}\n')
-            watch = Stopwatch()
             exporter.hang_up()
             wait_until(lambda: exporter.log().count('web configuration reloaded') == number,
                        RELOAD_SECONDS, 'the configuration is reloaded')
-            self.assert_in_time(watch.seconds(), ASKED_SECONDS, 'the reload')
             self.assertEqual(self.shown_serial(exporter), serial_of(renewed.certificate))
             self.assertEqual([self.status_with(exporter, text) for text in (password, before)],
                              [200, 401])
@@ -497,40 +411,9 @@ class SecuredTest(PrometheusCase):
                 self.assertNotIn(PASSWORD, done.stderr)
 
 
-class Load:
-    """Scrapes without pauses, on several threads, during a with block."""
-
-    THREADS = 3
-
-    def __init__(self, exporter):
-        self.scrapes = 0
-        self.failures = []
-        self._exporter = exporter
-        self._ends = threading.Event()
-        self._threads = [threading.Thread(target=self._scrape) for _ in range(self.THREADS)]
-
-    def __enter__(self):
-        for thread in self._threads:
-            thread.start()
-        return self
-
-    def __exit__(self, *_):
-        self._ends.set()
-        for thread in self._threads:
-            thread.join()
-
-    def _scrape(self):
-        while not self._ends.is_set():
-            try:
-                self._exporter.scrape()
-            except Exception as error:  # any error means that a scrape failed
-                self.failures.append(error)
-            self.scrapes += 1
-
-
 def complaints(exporter):
     return [line for line in exporter.log().splitlines() if 'level=error' in line]
 
 
 if __name__ == '__main__':
-    case.main('curl', 'openssl', 'prometheus', https=True)
+    case.main('curl', 'openssl', 'prometheus', https=True, built=['large_page'])

@@ -2,8 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Changes of the membership that corosync never announces: nothing calls its last word current."""
 
-import json
-import subprocess
 import sys
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
@@ -15,13 +13,13 @@ import lab
 import resets
 from maintenance import DECIDE_SECONDS, MaintenanceCase
 from unannounced import GAUGE
-from waiting import every, wait_until
+from waiting import every, run, wait_until
 
 
 class SettlementCase(MaintenanceCase):
     def wait_until_settled(self, *nodes):
         for node in nodes:
-            self.wait_for(self.exporters[node], GAUGE, 0, DECIDE_SECONDS)
+            self.exporters[node].wait_for(GAUGE, 0, DECIDE_SECONDS)
 
     def wait_until_in_doubt(self, node):
         exporter = self.exporters[node]
@@ -39,8 +37,7 @@ class SettlementCase(MaintenanceCase):
                 for event in entry['events']]
 
     def may_stop(self, node, *flags):
-        return subprocess.run(self.lab.command(node, exporters.program(), '--may-stop', *flags),
-                              capture_output=True, text=True, timeout=60)
+        return run(self.lab.command(node, exporters.program(), '--may-stop', *flags))
 
 
 class FirewallTest(SettlementCase):
@@ -68,11 +65,11 @@ class FirewallTest(SettlementCase):
             values = blocked.page().values
             return all(values[key] >= count for key, count in counted.items())
         wait_until(has_caught_up, case.NOTICE_SECONDS, "the page has corosync's counters")
-        self.wait_for(blocked, 'corosync_exporter_storage_unsynced_seconds', 0)
+        blocked.wait_for('corosync_exporter_storage_unsynced_seconds', 0)
         machine.reset(blocked)
 
         after = self.start_exporter(3, machine.flag)
-        self.wait_for(after, 'corosync_host_resets_total', 1, quorum='unknown')
+        after.wait_for('corosync_host_resets_total', 1, quorum='unknown')
         self.assertIn('Its quorum was in doubt', after.get('/').body)
         report = after.get('/api/v1/report').body
         for words in ('token lost', 'consensus timed out', 'quorum in doubt', 'suspects a firewall'):
@@ -127,16 +124,16 @@ class CalmTest(SettlementCase):
         self.wait_until_settled(1, 2, 3)
         self.lab.cut(3)
         for node, members in ((1, 2), (3, 1)):
-            self.wait_for(self.exporters[node], 'corosync_members', members)
+            self.exporters[node].wait_for('corosync_members', members)
         self.wait_until_settled(1, 3)
         for _ in every(0.25, 4):
             self.assertEqual([self.exporters[node].page().find(GAUGE) for node in (1, 3)], [0, 0])
-        self.assertEqual(json.loads(self.exporters[1].get('/api/v1/may-stop').body)['cause'], 'votes')
+        self.wait_for_answer(1, 1, False, 'votes')
         self.assertNotIn('membership_unsettled', self.events(1) + self.events(3))
 
     def test_a_new_exporter_does_not_wait_a_poll_interval_for_its_proof(self):
         exporter = self.start_exporter(1, '--corosync.poll-interval=60s', '--corosync.stale-after=180s')
-        self.wait_for(exporter, GAUGE, 0)
+        exporter.wait_for(GAUGE, 0)
 
 
 if __name__ == '__main__':

@@ -16,37 +16,20 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 import case
 import lab
 import traffic
-from waiting import wait_until
+from lab import NEW_RING, TOKEN_LOST
+from waiting import every, wait_until
 
 OFTEN = '--corosync.poll-interval=500ms'
 
 # In corosync's log.
-TOKEN_LOST = 'A processor failed'
-NEW_RING = 'A new membership'
 NO_GOODBYE = 'Failed to receive the leave message'
 RETRANSMITS = 'Retransmit List'
 
 
 class SymptomsCase(case.ClusterCase):
-    CONF = {'log_to_stderr': True}  # a reload can drop lines of the log file
-
-    def skip_logs(self):
-        """logged() then ignores all earlier lines."""
-        self._log_starts = {node: self.lab.log_end(node) for node in self.lab.nodes}
-
-    def logged(self, node, words):
-        """The lines of the node's corosync with these words."""
-        return [line.text for line in self.lab.log(node, self._log_starts[node], (words.encode(),))]
-
-    def wait_until_logged(self, nodes, words, times=1):
-        """Waits until the corosync of one of the nodes has logged the words. Returns that node."""
-        return wait_until(lambda: next((node for node in nodes if len(self.logged(node, words)) >= times), None),
-                          case.RETURN_SECONDS, f'the fault happens: a corosync of {nodes} logs "{words}"')
-
     def start(self, node, *flags):
         path = pathlib.Path(tempfile.mkdtemp(dir=self.work))
         started = self.start_connected_exporter(node, f'--storage.path={path}', *flags)
-        self.wait_for_all_sources(started)
         started.record = path
         return started
 
@@ -58,7 +41,7 @@ class SymptomsCase(case.ClusterCase):
     def wait_for_event(self, exporter, kind, logged, seconds=case.RETURN_SECONDS):
         """Returns the first event of the kind."""
         event = wait_until(lambda: self.events(exporter, kind), seconds, f'the timeline has {kind}')[0]
-        self.assertIn(logged, exporter.log())
+        exporter.wait_for_log(logged)
 
         def recorded():
             lines = (exporter.record / 'record-00000001.jsonl').read_text().split('\n')[:-1]
@@ -69,21 +52,21 @@ class SymptomsCase(case.ClusterCase):
 
 class TokenTest(SymptomsCase):
     # With the lab's short timeouts, a busy machine loses tokens by itself.
-    CONF = SymptomsCase.CONF | {'totem': {'token': 2000, 'consensus': 6000}}
+    CONF = {'totem': {'token': 2000, 'consensus': 6000}}
 
     def test_a_crash_and_a_clean_stop_differ(self):
         exporter = self.start(1)
-        self.skip_logs()
+        since = self.lab.log_ends()
         self.lab.stop(3)
-        self.wait_until_logged([1], 'Members left: 3')
-        self.assertEqual(self.logged(1, TOKEN_LOST) + self.logged(1, NO_GOODBYE), [], 'the stop was not clean')
+        self.assertEqual(self.lab.logged(1, TOKEN_LOST, since) + self.lab.logged(1, NO_GOODBYE, since), [],
+                         'the stop was not clean')
         clean = self.wait_for_event(exporter, 'departure_observed', 'observed before nodes left')
         self.assertEqual((clean['nodes'], clean['token_lost'], clean['consensus_timed_out']),
                          ([{'id': 3, 'name': 'node3'}], False, False))
 
         self.lab.kill(2)
-        self.wait_until_logged([1], TOKEN_LOST)
-        self.wait_until_logged([1], NO_GOODBYE)
+        self.lab.wait_for_log([1], TOKEN_LOST, since)
+        self.lab.wait_for_log([1], NO_GOODBYE, since)
         crash = wait_until(lambda: self.events(exporter, 'departure_observed')[1:], case.RETURN_SECONDS,
                            'node 2 has left')[0]
         self.assertEqual((crash['nodes'][0]['id'], crash['token_lost'], crash['consensus_timed_out']), (2, True, True))
@@ -92,18 +75,18 @@ class TokenTest(SymptomsCase):
     def test_a_pause_that_the_ring_survives_is_a_pause_here_and_a_lost_token_there(self):
         exporters = {node: self.start(node, OFTEN) for node in self.lab.nodes}
         # While a ring forms, there is no token to lose.
-        self.wait_for(exporters[1], 'corosync_membership_unsettled_seconds', 0)
-        self.skip_logs()
-        self.lab.freeze(2)
+        exporters[1].wait_for('corosync_membership_unsettled_seconds', 0)
+        since = self.lab.log_ends()
+        self.lab.freeze(2, wait=False)
         begun = time.monotonic()
         # Both timers end at nearly the same time. A node that first gets the other's join cancels its own, and loses
         # no token.
-        loser = self.wait_until_logged([1, 3], TOKEN_LOST)
+        loser = self.lab.wait_for_log([1, 3], TOKEN_LOST, since)
         least = time.monotonic() - begun
         self.lab.thaw(2)
-        self.wait_until_logged([2], 'was not scheduled')
-        self.wait_until_logged([loser], NEW_RING)
-        self.assertEqual(self.logged(loser, 'Members left'), [], 'the ring did not survive')
+        self.lab.wait_for_log([2], 'was not scheduled', since)
+        self.lab.wait_for_log([loser], NEW_RING, since)
+        self.assertEqual(self.lab.logged(loser, 'Members left', since), [], 'the ring did not survive')
 
         self.wait_for_event(exporters[loser], 'token_lost', 'token lost')
         pause = self.wait_for_event(exporters[2], 'scheduling_pause', 'corosync got no CPU time')
@@ -112,16 +95,15 @@ class TokenTest(SymptomsCase):
 
     def test_each_reload_is_an_event(self):
         exporter = self.start(1, OFTEN)
-        self.skip_logs()
+        since = self.lab.log_ends()
         self.lab.reload(self.lab.conf())
-        self.wait_until_logged([1], 'Config reload requested')
         self.wait_for_event(exporter, 'reloaded', 'corosync reloaded its configuration')
         conf = self.lab.etc(1) / 'corosync.conf'
         self.addCleanup(self.lab.reload, self.lab.conf())
         conf.write_text(self.lab.conf() + 'unclosed {\n')
         for count in (1, 2):
             self.lab.run(2, 'corosync-cfgtool', '-R')
-            self.wait_until_logged([1], 'Unable to reload config file', count)
+            self.lab.wait_for_log([1], 'Unable to reload config file', since, count)
             self.wait_for_event(exporter, 'reload_failed', 'could not apply the new corosync.conf')
             wait_until(lambda: len(self.events(exporter, 'reload_failed')) == count, case.NOTICE_SECONDS,
                        f'the timeline has {count} failed reloads')
@@ -132,9 +114,9 @@ class TokenTest(SymptomsCase):
         senders = traffic.Traffic(self.lab, [1, 3], 100, 900)
         self.addCleanup(senders.stop)
         senders.wait_until_joined()
-        self.skip_logs()
+        since = self.lab.log_ends()
         self.lab.lose(2, 10)
-        self.wait_until_logged([1, 3], RETRANSMITS, 10)
+        self.lab.wait_for_log([1, 3], RETRANSMITS, since, 10)
         sender = wait_until(lambda: next((each for each in exporters if self.events(each, 'retransmits')), None),
                             case.READ_SECONDS, 'a sender reports retransmits')
         self.lab.lose(2, 0)
@@ -145,7 +127,7 @@ class TokenTest(SymptomsCase):
 
 
 class LostLargePacketsTest(SymptomsCase):
-    CONF = SymptomsCase.CONF | {'totem': lab.UDPU}
+    CONF = {'totem': lab.UDPU}
 
     def test_the_sender_warns_while_it_lasts(self):
         exporter = self.start_connected_exporter(1, OFTEN)
@@ -157,9 +139,9 @@ class LostLargePacketsTest(SymptomsCase):
         senders.wait_until_joined()
         self.assertFalse(warns())
         rule = ('INPUT', '-i', 'link0', '-m', 'length', '--length', '1000:', '-j', 'DROP')
-        self.skip_logs()
+        since = self.lab.log_ends()
         self.lab.run(2, 'iptables', '-A', *rule)
-        self.wait_until_logged([1], RETRANSMITS)
+        self.lab.wait_for_log([1], RETRANSMITS, since)
         wait_until(warns, case.READ_SECONDS, 'the sender warns')
         self.assertIn('runbook#corosyncretransmits', exporter.get('/').body)
         self.lab.run(2, 'iptables', '-D', *rule)
@@ -170,36 +152,36 @@ class StuckSyncTest(SymptomsCase):
     def test_a_sync_that_corosync_never_announces_is_an_event(self):
         exporter = self.start(1, OFTEN)
         self.lab.stop(3)
-        self.wait_for(exporter, 'corosync_members', 2)
-        time.sleep(3)  # a reading just after a ring proves nothing
+        exporter.wait_for('corosync_members', 2)
+        for _ in every(0.5, 3):  # a reading just after a ring proves nothing
+            self.assertEqual(self.events(exporter, 'sync_stuck'), [])
         # The token and the messages that form a ring are shorter, the first message of the sync is longer.
         self.lab.run(2, 'iptables', '-A', 'INPUT', '-i', 'link0', '-m', 'length', '--length', '400:', '-j', 'DROP')
-        self.skip_logs()
+        since = self.lab.log_ends()
         self.lab.start(3)
-        self.wait_until_logged([1], 'Members joined: 3')
+        self.lab.wait_for_log([1], 'Members joined: 3', since)
         try:
             self.wait_for_event(exporter, 'sync_stuck', 'its sync does not end', case.READ_SECONDS)
         finally:
-            self.assertEqual(self.logged(1, 'Completed service synchronization'), [], 'the sync was not stuck')
+            self.assertEqual(self.lab.logged(1, lab.SYNCED, since), [], 'the sync was not stuck')
         self.assertEqual(exporter.page().value('corosync_members'), 2)
 
 
 class FlapTest(SymptomsCase):
     NODES = 2
     LINKS = 2
-    CONF = SymptomsCase.CONF | {'totem': {'token': 2000}}
+    CONF = {'totem': {'token': 2000}}
 
-    def test_a_flap_between_two_readings_is_an_event(self):
-        exporter = self.start(1, '--corosync.poll-interval=20s', '--corosync.stale-after=60s')
-
-        def is_connected():
-            return self.lab.reachable(1)[2][1].connected
-        self.skip_logs()
-        self.lab.cut(2, 1)
-        self.wait_until_logged([1], 'host: 2 link: 1 is down')
-        wait_until(lambda: not is_connected(), case.NOTICE_SECONDS, 'link 1 is down')
-        self.lab.heal(2, 1)
-        wait_until(is_connected, case.NOTICE_SECONDS, 'link 1 is up')
+    def test_a_flap_between_two_readings_is_counted_and_an_event(self):
+        exporter = self.start(1)
+        link = {'node_id': '2', 'link': '1'}
+        before = exporter.fresh_page()
+        with exporter.suspended():
+            self.lab.cut(2, 1)
+            self.lab.mend()
+        for family in ('corosync_link_downs_total', 'corosync_link_ups_total'):
+            page = exporter.wait_for(family, before.value(family, **link) + 1, **link)
+        self.assertEqual(page.value('corosync_link_connected', **link), 1)
         flap = self.wait_for_event(exporter, 'links_flapped', 'links went down and up again', case.READ_SECONDS)
         self.assertEqual((flap['links'], flap['times']), ([{'link': 1, 'node': {'id': 2, 'name': 'node2'}}], 1))
         self.assertEqual(self.events(exporter, 'links_down'), [])

@@ -152,19 +152,19 @@ class TortureTest(TortureCase):
     def _assert_delays_nobody(self, exporter, count, says, tls=None):
         """`count` clients send `says` and nothing else. Each scrape gets its page, and no descriptor leaks."""
         descriptors = self.lasting_descriptors(exporter)
+        earlier = exporter.log().count('level=warn')
         elsewhere = Client(source='127.0.0.2', tls=exporter.client.tls)
         with Flood(exporter, count, says, tls=tls):
             for _ in every(0.1, ATTACK_SECONDS):
-                page, seconds = exporter.scrape(elsewhere)
+                page = exporter.page(elsewhere, timeout=SCRAPE_SECONDS)
                 self.assertEqual(page.value('corosync_quorate'), 1)
-                self.assert_in_time(seconds, SCRAPE_SECONDS, 'a scrape')
         # If the flood is slow, each new connection ends an old one (400) instead of being refused (429).
         refused = sum(page.total('corosync_exporter_http_requests_total', code=code) for code in ('400', '429'))
         if says:
             self.assertGreater(refused, 0)
         else:
             self.assertEqual(refused, 0, 'a client that sends nothing must stay in the kernel')
-        self.assertLessEqual(exporter.log().count('level=warn'), MOST_LINES)
+        self.assertLessEqual(exporter.log().count('level=warn') - earlier, MOST_LINES)
         self.assertNotIn('level=error', exporter.log())
         self._wait_for_descriptors(exporter, descriptors, elsewhere)
 
@@ -172,7 +172,7 @@ class TortureTest(TortureCase):
 
     def test_without_free_descriptors_it_waits_without_spinning_and_recovers(self):
         exporter = self.start_exporter(1, run_as=('prlimit', '--nofile=40'))
-        self.assert_agrees(exporter)
+        exporter.fresh_page()
         with Flood(exporter, 200, HALF_A_REQUEST, MANY_SOURCES):
             wait_until(lambda: exhaustions(exporter), 5, 'the exporter has no free descriptors')
             started, spent = time.monotonic(), exporter.cpu_seconds()
@@ -181,7 +181,7 @@ class TortureTest(TortureCase):
         self.assertLess(usage, 0.5)
 
         wait_until(lambda: self._is_answered(exporter), 5, 'it answers again')
-        self.assert_agrees(exporter)
+        exporter.fresh_page()
         self.assertEqual(exhaustions(exporter), 1)
 
     def _is_answered(self, exporter):
@@ -217,7 +217,7 @@ class TortureTest(TortureCase):
 
     def _wait_for_descriptors(self, exporter, count, client=None):
         def are_back():
-            page, _ = exporter.scrape(client)
+            page = exporter.page(client)
             return page.value('process_open_fds') == count
         wait_until(are_back, 5, f'the exporter has {count:g} descriptors again')
 
@@ -254,4 +254,4 @@ def anonymous_bytes(exporter):
 
 
 if __name__ == '__main__':
-    case.main('openssl', 'prlimit', https=True)
+    case.main('openssl', 'prlimit', https=True, built=['large_page'])

@@ -3,9 +3,7 @@
 """Metrics of the totem protocol and of corosync itself, short freezes, and collectors that are off."""
 
 import collections
-import os
 import re
-import signal
 import sys
 import time
 
@@ -16,15 +14,6 @@ import health
 from waiting import every, wait_until
 
 CONFIG_VERSION = 7
-
-# The shortest poll interval that the exporter accepts.
-INTERVAL_SECONDS = 0.1
-
-# The test freezes corosync this many times during a reading, within this time.
-FREEZES = 8
-FREEZES_SECONDS = 120
-
-LAST_PAUSE = {'corosync_scheduling_pause_last_seconds', 'corosync_scheduling_pause_last_timestamp_seconds'}
 
 # Corosync records a pause if it is longer than 0.8 times the token timeout.
 PAUSE_SECONDS = 3
@@ -64,7 +53,7 @@ class TotemTest(health.HealthCase):
 
         def wait_for_answers(*expected):
             for exporter, answer in zip(exporters, expected):
-                self.wait_for(exporter, 'corosync_config_last_reload_successful', answer)
+                exporter.wait_for('corosync_config_last_reload_successful', answer)
 
         conf = self.lab.conf()
         for mistake in 'token: soon', 'token: 1000\n    join: 10':  # no number; less than corosync allows
@@ -109,7 +98,7 @@ class TotemTest(health.HealthCase):
             self.assertEqual(checksums(), before, 'the reload must not change it')
         self.lab.stop(2)
         self.lab.start(2)
-        self.wait_for(exporters[1], 'corosync_members', 3)
+        exporters[1].wait_for('corosync_members', 3)
         self.assert_health_agrees(exporters[1])
         self.assertEqual(checksums(), before, 'the restart must not change it')
 
@@ -124,7 +113,7 @@ class TotemTest(health.HealthCase):
         before = self.assert_health_agrees(exporter)
 
         self.lab.kill(3)
-        self.wait_for(exporter, 'corosync_members', 2)
+        exporter.wait_for('corosync_members', 2)
         page = self.assert_health_agrees(exporter)
         for family, label in (('corosync_totem_token_losses_total', {'phase': 'operational'}),
                               ('corosync_totem_phase_entries_total', {'phase': 'gather'}),
@@ -139,16 +128,14 @@ class TotemTest(health.HealthCase):
         wait_until(lambda: self._in_flight(exporter) > PAUSE_SECONDS, PAUSE_SECONDS + 5,
                    'a call hangs')
         self.lab.thaw(2)
-        self.wait_for(exporter, 'corosync_members', 3)
+        exporter.wait_for('corosync_members', 3)
 
         page = self.assert_health_agrees(exporter)
         self.assertGreater(page.value('corosync_scheduling_pause_last_seconds'), PAUSE_SECONDS)
         self.assert_agrees(exporter)
 
     def test_three_pauses_between_two_polls_are_all_counted(self):
-        exporter = self.start_connected_exporter(2, '--corosync.poll-interval=20s',
-                                                 '--corosync.stale-after=60s')
-        self.wait_for_all_sources(exporter)
+        exporter = self.start_connected_exporter(2)
         before = exporter.page().value('corosync_scheduling_pauses_total')
         position = self.lab.log_end(2)
 
@@ -157,41 +144,16 @@ class TotemTest(health.HealthCase):
 
         # A freeze may not count: just after a reload, corosync still compares it with the previous token timeout.
         def pause():
-            self.lab.freeze(2)
+            self.lab.freeze(2, wait=False)
             time.sleep(SHORT_PAUSE_SECONDS)
             self.lab.thaw(2)
             time.sleep(0.2)
             return logged() >= 3
-        wait_until(pause, 15, 'corosync has logged three pauses')
+        with exporter.suspended():
+            wait_until(pause, 15, 'corosync has logged three pauses')
 
         wait_until(lambda: exporter.page().value('corosync_scheduling_pauses_total') - before == logged(),
                    30, 'all pauses are counted')
-
-    def test_readings_are_correct_after_a_freeze_during_a_reading(self):
-        exporter = self.start_connected_exporter(
-            1, f'--corosync.poll-interval={INTERVAL_SECONDS * 1000:.0f}ms')
-        before = self.assert_health_agrees(exporter)
-        corosync = self.lab.pid(1)
-        self.addCleanup(os.kill, corosync, signal.SIGCONT)
-
-        hits = 0
-        for _ in every(0.001, FREEZES_SECONDS):
-            if self._in_flight(exporter) > 0:
-                os.kill(corosync, signal.SIGSTOP)
-                hits += self._hangs_in_the_middle_of_a_reading(exporter)
-                os.kill(corosync, signal.SIGCONT)
-            if hits == FREEZES:
-                break
-        self.assertEqual(hits, FREEZES)
-
-        page = self.assert_health_agrees(exporter)
-        self.assertEqual(page.value('corosync_exporter_connects_total'), 1)
-        for source in ('votequorum', 'cmap', 'cfg'):
-            self.assertEqual(page.value('corosync_exporter_source_up', source=source), 1)
-        # Corosync may notice that it was frozen.
-        self.assertEqual(self.health_of(page) - LAST_PAUSE, self.health_of(before) - LAST_PAUSE)
-        self.assertEqual(self.complaints(exporter, is_frozen=True), [])
-        self.assert_agrees(exporter)
 
     def test_collectors_that_are_off_are_neither_shown_nor_read(self):
         no_links, no_totem = '--no-collector.links', '--no-collector.totem'
@@ -228,7 +190,7 @@ class TotemTest(health.HealthCase):
     def _exporter_that_shows(self, crypto, words):
         """Starts an exporter, and asserts that its pages show this encryption."""
         exporter = self.start_polling_exporter(1)
-        page = self.wait_for(exporter, 'corosync_config_crypto_info', 1, health.AGREE_SECONDS, **crypto)
+        page = exporter.wait_for('corosync_config_crypto_info', 1, health.AGREE_SECONDS, **crypto)
         self.assertEqual(page.labels('corosync_config_crypto_info'), crypto)
         self.assertIn(words, exporter.get('/').body)
         return exporter
@@ -238,19 +200,6 @@ class TotemTest(health.HealthCase):
         counted = 'stats.knet.handle.tx_crypt_packets'
         counts = {self.lab.statistics(node, counted)[counted] for _ in every(0.5, QUIET_SECONDS)}
         return len(counts) > 1
-
-    def _hangs_in_the_middle_of_a_reading(self, exporter):
-        """Whether the call that hangs is not the first one of its reading.
-
-        If so, another source was read just before it. Otherwise, the newest source is one poll interval
-        old.
-        """
-        def hanging_page():
-            page = exporter.page()
-            return page if self._in_flight_on(page) > INTERVAL_SECONDS / 4 else None
-        page = wait_until(hanging_page, 5, 'a call hangs')
-        youngest = min(page.series('corosync_exporter_source_age_seconds').values())
-        return youngest - self._in_flight_on(page) < INTERVAL_SECONDS / 2
 
     def _whole_readings(self, exporters):
         """A function to poll. It returns the largest reading that each exporter has recently made twice:
@@ -282,10 +231,7 @@ class TotemTest(health.HealthCase):
         return wait_until(between_readings, 60, 'no exporter reads')
 
     def _in_flight(self, exporter):
-        return self._in_flight_on(exporter.page())
-
-    def _in_flight_on(self, page):
-        return page.value('corosync_exporter_call_in_flight_seconds')
+        return exporter.page().value('corosync_exporter_call_in_flight_seconds')
 
 
 if __name__ == '__main__':

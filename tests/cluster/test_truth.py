@@ -10,12 +10,10 @@ corosync's tools. The test first prints the command that repeats the same storm.
 """
 
 import argparse
-import atexit
 import collections
 import contextlib
 import math
 import os
-import pathlib
 import random
 import sys
 import time
@@ -31,7 +29,6 @@ from judge import LATE_SECONDS, Judge, Said, Settings
 from look import Looker
 from prophecy import Prophecy, outcome
 from scraper import Scraper
-from stalls import stalled
 from storm import Storm
 from told import Log
 from waiting import wait_until
@@ -43,25 +40,12 @@ FLAGS = (f'--corosync.stale-after={SETTINGS.stale_after}s',
 SCRAPE_INTERVAL = 0.25
 LOOK_INTERVAL = 1.5
 
-# The longest time of a good scrape. On a busy machine, this share may take up to case.SCRAPE_SECONDS.
-GOOD_SCRAPE_SECONDS = 0.25
-SLOW_SHARE = 0.01
-
-# At least this share of all scrapes must be timed. The others were close to a stall, or the exporter was
-# starved.
-TIMED_SHARE = 0.2
-
-# Scrapes close to a stall of this length are not timed, because the machine is also busy before and after it.
-STALL_SECONDS = 0.05
-
 # The longest time until corosync has written its log to the file.
 WRITTEN_SECONDS = 1
 
 # The longest time after the last fault until all is normal. An exporter without access to corosync, or without
 # free resources, tries again after 30 s.
 CONNECT_SECONDS = 40
-
-_AUTOGROUP = pathlib.Path('/proc/self/autogroup')
 
 # A failure report contains this much of the log before and after the failure.
 AROUND_SECONDS = 30
@@ -78,11 +62,9 @@ class Watch:
 
 
 class TruthCase(case.ClusterCase):
-    # If a client sends a request during a sync, corosync spins until the sync ends. Five of them at realtime
-    # priority would leave no CPU time on two cores.
     # With a priority of 0, corosync would keep the caller's.
-    # A thread writes corosync's log file, and a reload drops the lines that wait for it. Stderr gets each at once.
-    CONF = {'debug': ('QB', 'TOTEM'), 'system': {'sched_rr': 'no', 'priority': 1}, 'log_to_stderr': True}
+    CONF = {'debug': ('QB', 'TOTEM'), 'system': {'priority': 1}}
+    WAITS = False
 
     # The judge itself takes the stalls of the machine into account. Other faults would come in a second storm.
     EXCUSED_SECONDS = math.inf
@@ -97,7 +79,6 @@ class TruthCase(case.ClusterCase):
         self.counts = {node: [] for node in self.lab.nodes}
         self.judges = []  # those of unannounced.py
         self.scrapes = 0
-        self.seconds = []  # the durations of timed scrapes
         self.storm = Storm(OPTIONS.seed, self.faults, self)
         self.watches = {}
         self.retired = []  # the watches of exporters that have ended, but still have pages to judge
@@ -173,7 +154,6 @@ class TruthCase(case.ClusterCase):
         except Exception as error:
             raise AssertionError(self._story(error)) from error
         self._report()
-        self._assert_scrapes_are_fast()
         self._assert_prophecies_came_true()
 
     def _calm(self):
@@ -181,10 +161,10 @@ class TruthCase(case.ClusterCase):
         for watch in self.watches.values():
             wait_until(lambda: watch.exporter.page().value('corosync_up'), CONNECT_SECONDS,
                        f'the exporter of node {watch.exporter.node} is connected')
-            self.wait_until_read(watch.exporter)
+            watch.exporter.wait_until_ready()
             # On a busy machine, corosync may form new rings for a while.
             self.assert_agrees(watch.exporter, CONNECT_SECONDS)
-            self.wait_for(watch.exporter, unannounced.GAUGE, 0, CONNECT_SECONDS)
+            watch.exporter.wait_for(unannounced.GAUGE, 0, CONNECT_SECONDS)
         self.count()
         self.faults.votes_are_read()
 
@@ -217,11 +197,6 @@ class TruthCase(case.ClusterCase):
         changes = unannounced.changes_in(self.lab.log(node, containing=(b'GATHER state', b'Completed service')))
         for scrape in watch.scraper.take(until):
             self.scrapes += 1
-            still = stalled(self.stalls.spans, scrape.begin - 1, scrape.end + 1)
-            if not scrape.excused and still < STALL_SECONDS:
-                self.seconds.append(scrape.seconds)
-                self.assertLess(scrape.seconds, case.SCRAPE_SECONDS,
-                                f'a scrape of node {node} at {_clock(scrape.begin)}')
             if scrape.text is None:
                 self.assertTrue(scrape.excused,
                                 f'node {node} at {_clock(scrape.begin)}: {scrape.error}')
@@ -231,11 +206,6 @@ class TruthCase(case.ClusterCase):
             if wrong := (watch.judge.hold(said, looks)
                          or watch.unannounced.hold(page, scrape, changes, self.counts[node])):
                 raise Untrue(watch.exporter, said, wrong)
-
-    def _assert_scrapes_are_fast(self):
-        timed = len(self.seconds)
-        self.assertGreater(timed, TIMED_SHARE * self.scrapes, f'timed of {self.scrapes} scrapes')
-        self.assertLess(self._slow(), SLOW_SHARE * timed, f'slow ones of {timed} scrapes')
 
     def _assert_prophecies_came_true(self):
         tally = collections.Counter()
@@ -254,19 +224,11 @@ class TruthCase(case.ClusterCase):
         print(f'predictions: {dict(tally)}', file=sys.stderr)
         self.assertGreater(tally['quorum stays'] + tally['quorum is lost'], 0)
 
-    def _slow(self):
-        return sum(seconds > GOOD_SCRAPE_SECONDS for seconds in self.seconds)
-
     def _report(self):
-        seconds = sorted(self.seconds)
         stalls = [end - begin for begin, end in self.stalls.spans]
         faults = sum(step.is_fault and not step.refused for step in self.storm.steps)
         print(f'seed {OPTIONS.seed}: {len(self.storm.steps)} steps, {faults} faults, '
-              f'{self.scrapes} scrapes; {len(seconds)} of them were timed: '
-              f'{1000 * seconds[len(seconds) // 2]:.0f} ms in the median, '
-              f'{1000 * seconds[len(seconds) * 99 // 100]:.0f} ms at p99, '
-              f'{1000 * seconds[-1]:.0f} ms at most, {self._slow()} of them over '
-              f'{1000 * GOOD_SCRAPE_SECONDS:.0f} ms. The machine stalled {len(stalls)} times, '
+              f'{self.scrapes} scrapes. The machine stalled {len(stalls)} times, '
               f'for {sum(stalls):.1f} s in all, {max(stalls, default=0):.1f} s at most',
               file=sys.stderr)
         compared = sum(judge.compared_counters for judge in self.judges)
@@ -333,19 +295,21 @@ class FiveNodesTest(TruthCase):
         self.weather()
 
 
+def seed(text):
+    return random.randrange(1_000_000) if text == 'new' else int(text)
+
+
 def options():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument('--seed', type=int, default=random.randrange(1_000_000),
-                        help='$COROSYNC_EXPORTER_STORM may contain this and the other options')
+    parser.add_argument('--seed', type=seed, default=1,
+                        help='a number, or "new"; $COROSYNC_EXPORTER_STORM may contain this and the other options')
     parser.add_argument('--duration', type=float, default=60, metavar='SECONDS')
-    parser.add_argument('--nodes', type=int, choices=(3, 5), help='by default three with udpu, and then five')
+    parser.add_argument('--nodes', type=int, choices=(3, 5), default=3)
     parser.add_argument('--udpu', action='store_true', help='with three nodes, in place of knet')
-    parser.add_argument('--beside-builds', action='store_true',
-                        help='do not raise the priority of the session, because compilers run in it')
     chosen, rest = parser.parse_known_args(
         os.environ.get('COROSYNC_EXPORTER_STORM', '').split() + sys.argv[1:])
     three = 'UdpuTest' if chosen.udpu else 'ThreeNodesTest'
-    rest += {None: ['UdpuTest', 'FiveNodesTest'], 3: [three], 5: ['FiveNodesTest']}[chosen.nodes]
+    rest += {3: [three], 5: ['FiveNodesTest']}[chosen.nodes]
     sys.argv[1:] = rest
     return chosen
 
@@ -354,14 +318,6 @@ def come_first():
     """Raises the priority of this process and the exporters, so that other load does not slow them down."""
     with contextlib.suppress(PermissionError):
         os.setpriority(os.PRIO_PROCESS, 0, -20)
-    # If the kernel groups processes by sessions (autogroup), priorities only apply within a session.
-    if OPTIONS.beside_builds:
-        return
-    with contextlib.suppress(OSError):
-        # The file is empty if the session has no autogroup, like that of init.
-        if said := _AUTOGROUP.read_text().split():
-            _AUTOGROUP.write_text('-10')
-            atexit.register(_AUTOGROUP.write_text, said[-1])
 
 
 if __name__ == '__main__':

@@ -1,11 +1,14 @@
 # Programs and libraries that the cluster tests and the benchmarks need. The tests themselves are in
 # Python; they work without those that could not be built.
 
+add_custom_target(harness) # what the tests with the label feature need
+
 pkg_check_modules(CPG IMPORTED_TARGET libcpg)
 if(CPG_FOUND)
   add_executable(cpg_traffic cpg_traffic.cpp)
   target_link_libraries(cpg_traffic PRIVATE
     project_options PkgConfig::CPG PkgConfig::COROSYNC_COMMON Threads::Threads)
+  add_dependencies(harness cpg_traffic)
 endif()
 
 # Built without sanitizers, because programs with and without sanitizers load them.

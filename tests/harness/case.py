@@ -16,8 +16,9 @@ import unittest
 import exporter
 import lab
 from exposition import labels
+from networks import EmptyNetwork
 from stalls import Stalls
-from waiting import TimeLimitMissed, wait_until
+from waiting import READ_SECONDS, RETURN_SECONDS, TimeLimitMissed, wait_until  # tests use these times, too
 
 SKIPPED = 77  # ctest's SKIP_RETURN_CODE
 
@@ -27,25 +28,14 @@ FIRST_PORT = 10056
 AGREE_SECONDS = 3
 COMPARE_SECONDS = 0.2  # between two comparisons
 
-# The longest time until the exporter has read everything. It postpones readings while corosync is busy, and
-# repeats them after 30 s if /dev/shm was full.
-READ_SECONDS = 40
-
 # Corosync forms a ring in about 2 s, and notices a dead node after about 4 s.
 NOTICE_SECONDS = 10
-
-# If a node stops just after a ring was formed and restarts at once, it returns after 17 s.
-RETURN_SECONDS = 20
 
 # The default --corosync.poll-interval: the delay of changes that corosync does not announce.
 POLL_SECONDS = 5
 
 # See ClusterCase.log_seconds().
 LOG_SECONDS = 0.05
-
-# The longest time for a scrape, and for the exporter to exit after SIGTERM, even if corosync hangs.
-SCRAPE_SECONDS = 1
-STOP_SECONDS = 1
 
 # While corosync's state is unknown, a page has only these families.
 KEPT_WHILE_UNKNOWN = {
@@ -66,16 +56,6 @@ KEPT_WHILE_UNKNOWN = {
     'corosync_node_leaves_total',
     'corosync_scheduling_pauses_total',
 }
-# One family of each source with its own connection, except the quorum verdict: votequorum, both maps
-# of cmap, and cfg.
-ALL_SOURCES = {
-    'corosync_votequorum_present_votes',
-    'corosync_config_token_timeout_seconds',
-    'corosync_link_ups_total',
-    'corosync_link_connected',
-}
-if lab.IS_COROSYNC_2:  # it has no links
-    ALL_SOURCES -= {'corosync_link_ups_total', 'corosync_link_connected'}
 if lab.LOGS_WHOLE_SECONDS:
     LOG_SECONDS += 1
 OF_THE_EXPORTER = ('corosync_exporter_', 'process_')
@@ -118,16 +98,8 @@ TOOLS = ('corosync', 'corosync-quorumtool', 'corosync-cmapctl', 'corosync-cfgtoo
          'nsenter', 'setpriv')
 
 
-class ClusterCase(unittest.TestCase):
-    """A class of tests on one cluster. The cluster is repaired before each test."""
-
-    NODES = 3
-    LINKS = 1
-    CONF = {}  # variations, see lab.corosync_conf
-
-    # A test is repeated once if it has only missed time limits, and the machine stood still for this long during
-    # the test. Corosync then forms new rings, and limits on time mean nothing.
-    EXCUSED_SECONDS = 0.5
+class ExporterCase(unittest.TestCase):
+    """Tests that start exporters in `lab`. `work` is a directory for the class, and `home` one for the test."""
 
     @classmethod
     def setUpClass(cls):
@@ -135,16 +107,62 @@ class ClusterCase(unittest.TestCase):
         atexit.register(shutil.rmtree, cls.work, ignore_errors=True)
         # Some tests start the program from here as another user.
         cls.work.chmod(0o755)
-        cls.lab = lab.Lab(cls.work / 'lab', cls.NODES, cls.LINKS, **cls.CONF)
+
+    def setUp(self):
+        self._exporters = []
+        self.home = pathlib.Path(tempfile.mkdtemp(dir=self.work))
+
+    def start_exporter(self, node, *flags, **how):
+        """Starts an exporter in the node. The end of the test stops it, and checks that it stops cleanly."""
+        number = len(self._exporters)
+        started = exporter.Exporter(
+            self.lab, node, *flags, port=FIRST_PORT + number,
+            stderr=self.work / f'exporter-{number}.log', **how)
+        self._exporters.append(started)
+        self.addCleanup(started.stop)
+        started.wait_until_serving()
+        return started
+
+
+class FakeCase(ExporterCase):
+    """The whole program on a fake corosync, for tests of its server. They may fill the cores."""
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.lab = EmptyNetwork()
+        cls.addClassCleanup(cls.lab.down)
+
+    def start_exporter(self, node, *flags, members=1, run_as=(), **how):
+        return super().start_exporter(node, *flags, binary=exporter.built('large_page'),
+                                      run_as=('env', f'FAKE_NODES={members}', *run_as), **how)
+
+
+class ClusterCase(ExporterCase):
+    """A class of tests on one cluster. The cluster is repaired before each test."""
+
+    NODES = 3
+    LINKS = 1
+    CONF = {}  # variations, see lab.corosync_conf
+    WAITS = True  # see lab.Lab
+
+    # A test is repeated once if it has only missed time limits, and the machine stood still for this long during
+    # the test. Corosync then forms new rings, and limits on time mean nothing.
+    EXCUSED_SECONDS = 0.5
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.lab = lab.Lab(cls.work / 'lab', cls.NODES, cls.LINKS, cls.WAITS, **cls.CONF)
         cls.addClassCleanup(cls.lab.down)
         cls.lab.up()
 
     def setUp(self):
-        self._exporters = []
+        super().setUp()
         self.stalls = Stalls()
         self.addCleanup(self.stalls.stop)
         self.lab.mend()
-        self._log_ends = {node: self.lab.log_end(node) for node in self.lab.nodes}
+        self._log_ends = self.lab.log_ends()
 
     def run(self, result=None):
         if not isinstance(result, Result):
@@ -171,53 +189,12 @@ class ClusterCase(unittest.TestCase):
                 fails()
         return result
 
-    # --- exporters ---
-
-    def start_exporter(self, node, *flags, **how):
-        """Starts an exporter in the node. The end of the test stops it, and checks that it stops cleanly."""
-        number = len(self._exporters)
-        started = exporter.Exporter(
-            self.lab, node, *flags, port=FIRST_PORT + number,
-            stderr=self.work / f'exporter-{number}.log', **how)
-        self._exporters.append(started)
-        self.addCleanup(started.stop)
-        started.wait_until_serving()
-        return started
-
-    def start_connected_exporter(self, node, *flags):
-        """The same, and waits until its page agrees with corosync's tools."""
-        started = self.start_exporter(node, *flags)
-        self.wait_until_read(started)
+    def start_connected_exporter(self, node, *flags, **how):
+        """Starts an exporter, and waits until it is ready and its page agrees with corosync's tools."""
+        started = self.start_exporter(node, *flags, **how)
+        started.wait_until_ready()
         self.assert_agrees(started)
         return started
-
-    def wait_for(self, exporter, family, value, seconds=RETURN_SECONDS, **labels):
-        """Waits until the page has this value. The default is enough for any change of a cluster. Returns
-        the page."""
-        def wanted_page():
-            page = exporter.page()
-            return page if page.find(family, **labels) == value else None
-        return wait_until(wanted_page, seconds,
-                          f"node {exporter.node}'s page has {family} {labels or ''} {value}")
-
-    def wait_until_read(self, exporter):
-        """Waits until the last reading of each source has succeeded, since the exporter is connected, and it knows
-        whether the membership is settled."""
-        sources = 4 if self.CONF.get('provider', True) else 3  # votequorum, cmap, cfg and kernel
-
-        def are_read():
-            page = exporter.page()
-            are_up = page.series('corosync_exporter_source_up').values()
-            is_judged = sources == 3 or 'corosync_membership_unsettled_seconds' in page.families()
-            return len(are_up) == sources and all(are_up) and is_judged
-        wait_until(are_read, READ_SECONDS, f'the exporter of node {exporter.node} has read all sources')
-
-    def wait_for_all_sources(self, exporter, seconds=NOTICE_SECONDS):
-        """Waits until the exporter has made each connection to corosync. Returns the page."""
-        def full_page():
-            page = exporter.page()
-            return page if ALL_SOURCES <= page.families() else None
-        return wait_until(full_page, seconds, 'the page has values of every source')
 
     # --- claims about a page ---
 
@@ -240,13 +217,6 @@ class ClusterCase(unittest.TestCase):
         if self.CONF.get('provider', True):
             return votequorum_families(self.lab, node)
         return members_families(self.lab.cmap(node), node)
-
-    def assert_in_time(self, seconds, limit, what):
-        if seconds >= limit:
-            raise TimeLimitMissed(f'{what} took {seconds:.2f} s; the limit is {limit:g} s')
-
-    def assert_stops_at_once(self, exporter):
-        self.assert_in_time(exporter.stop(), STOP_SECONDS, 'the end after SIGTERM')
 
     def assert_unknown(self, page):
         """Corosync does not answer, and the page has no current values."""
@@ -413,10 +383,10 @@ class Result(unittest.TextTestResult):
             self.stream.writeln(f'    {time.monotonic() - self._start:.1f} s')
 
 
-def skip_without_lab():
-    probe = subprocess.run([lab.PROGRAM, 'probe'], capture_output=True, text=True)
-    if probe.returncode != 0:
-        skip(probe.stderr.strip().removeprefix('lab: '))
+def refusal_of(cluster):
+    """Why this script of deploy/ cannot run its cluster here, or None."""
+    probe = subprocess.run([cluster, 'probe'], capture_output=True, text=True)
+    return probe.stderr.strip().removeprefix(f'{cluster.name}: ') if probe.returncode else None
 
 
 def skip(reason):
@@ -424,11 +394,12 @@ def skip(reason):
     sys.exit(SKIPPED)
 
 
-def main(*tools, https=False, built=()):
+def main(*tools, https=False, built=(), cluster=lab.PROGRAM):
     """Runs the tests of the calling file. `tools` are the programs that it needs in addition to corosync's
     tools, `built` the compiled programs of tests/harness."""
     os.environ['PATH'] += ':/usr/sbin:/sbin'
-    skip_without_lab()
+    if refusal := refusal_of(cluster):
+        skip(refusal)
     for tool in (*TOOLS, *tools):
         if not shutil.which(tool):
             skip(f'{tool} is not installed')
@@ -439,7 +410,7 @@ def main(*tools, https=False, built=()):
             skip(f'{name} was not built; deploy/packages test installs what it needs')
     if https and not exporter.serves_https():
         skip(f"{exporter.program()} has the system's HTTP library, without TLS; deploy/civetweb "
-              'fetches one to build')
+             'fetches one to build')
 
     # SIGTERM then acts like Ctrl-C, so the cleanup takes the clusters down.
     signal.signal(signal.SIGTERM, signal.default_int_handler)

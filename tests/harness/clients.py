@@ -7,6 +7,7 @@ import subprocess
 import sys
 
 import traffic
+from waiting import every
 
 _CONNECT = '''
 import ctypes, sys, time
@@ -70,6 +71,10 @@ class Clients:
         self.addCleanup(sender.stop)
         sender.wait_until_joined()
         return sender
+
+    def assert_no_client_is_stuck(self, exporter, seconds):
+        for _ in every(0.5, seconds):
+            self.assertEqual(warnings(exporter), [])
 
 
 def warnings(exporter):

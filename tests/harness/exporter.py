@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The program under test, as a process inside one node of a lab."""
 
+import contextlib
 import json
 import os
 import pathlib
@@ -8,20 +9,22 @@ import re
 import signal
 import subprocess
 import tempfile
+import time
 
 import namespaces
 from exposition import Page
-from stalls import Stopwatch
-from waiting import wait_until
+from waiting import READ_SECONDS, RETURN_SECONDS, wait_until
 
 _ROOT = pathlib.Path(__file__).resolve().parents[2]
 
-# An exporter hangs if it needs this long for an answer, or to end after SIGTERM. Tests that limit these times
-# use the seconds that scrape() and stop() return.
+# An exporter hangs if it needs this long for an answer, or to end after SIGTERM. tests/benchmark measures both.
 HANG_SECONDS = 30
 
 # The timeout of requests that may get no answer.
 TRY_SECONDS = 5
+
+# The longest time that the exporter needs for a reading, on a busy machine.
+READING_SECONDS = 0.2
 
 _SANITIZER = re.compile(r'^.*(?:ERROR: \w+Sanitizer|WARNING: ThreadSanitizer|: runtime error: ).*$',
                         re.MULTILINE)
@@ -83,7 +86,41 @@ class Exporter:
                 stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=file)
 
     def wait_until_serving(self):
-        wait_until(self._serves, 10, 'the exporter serves')
+        wait_until(self._serves, HANG_SECONDS, 'the exporter serves')
+
+    def wait_until_ready(self, failing=()):
+        """Waits until it is connected, has read each source but the `failing` ones, and knows whether the membership
+        is settled. Returns the page."""
+        def ready_page():
+            page = self.page()
+            has_provider = not page.find('corosync_cluster_info', provider='')
+            sources = ['cmap', 'cfg', 'kernel'] + ['votequorum'] * has_provider
+            are_read = all(page.find('corosync_exporter_source_up', source=source) == (source not in failing)
+                           for source in sources)
+            is_judged = not has_provider or 'corosync_membership_unsettled_seconds' in page.families()
+            return page.value('corosync_up') and are_read and is_judged and page
+        self.wait_until_serving()
+        return wait_until(ready_page, READ_SECONDS, f'the exporter of node {self.node} is ready')
+
+    def wait_for(self, family, value, seconds=RETURN_SECONDS, **labels):
+        """Waits until the page has this value, or with None no such series. Returns the page."""
+        return wait_until(lambda: (page := self.page()).find(family, **labels) == value and page, seconds,
+                          f"node {self.node}'s page has {family} {labels or ''} {value}")
+
+    def wait_for_log(self, pattern):
+        """Returns the match. The exporter publishes a change before it logs it."""
+        return wait_until(lambda: re.search(pattern, self.log()), RETURN_SECONDS, f'the exporter logs "{pattern}"')
+
+    def fresh_page(self):
+        """Waits for a reading that began after this call. Returns its page."""
+        start = time.monotonic()
+
+        def fresh():
+            passed = time.monotonic() - start
+            page = self.page()
+            return all(page.value('corosync_exporter_source_age_seconds', source=source) < passed - READING_SECONDS
+                       for source in ('cmap', 'cfg')) and page
+        return wait_until(fresh, RETURN_SECONDS, 'a new reading')
 
     def _serves(self):
         code = self._process.poll()
@@ -110,18 +147,12 @@ class Exporter:
         """A new TCP connection, without a TLS handshake."""
         return namespaces.connect(self._holder, self.port, source)
 
-    def scrape(self, client=None, timeout=HANG_SECONDS):
-        """The page, and the seconds that the scrape took, measured by a Stopwatch."""
-        watch = Stopwatch()
+    def page(self, client=None, timeout=HANG_SECONDS):
         answer = self.get('/metrics', client=client, timeout=timeout)
-        seconds = watch.seconds()
         if answer.status != 200:
             raise AssertionError(f'/metrics answered {answer.status}: {answer.body}')
         self.last_page = answer.body
-        return Page(answer.body), seconds
-
-    def page(self):
-        return self.scrape()[0]
+        return Page(answer.body)
 
     def status(self):
         """The content of /api/v1/status."""
@@ -148,6 +179,15 @@ class Exporter:
         except OSError:
             return 0.0
 
+    @contextlib.contextmanager
+    def suspended(self):
+        """Whatever happens meanwhile happens between two of its polls."""
+        self._process.send_signal(signal.SIGSTOP)
+        try:
+            yield
+        finally:
+            self._process.send_signal(signal.SIGCONT)
+
     def hang_up(self):
         """Makes it reread its web configuration, like systemctl reload."""
         self._process.send_signal(signal.SIGHUP)
@@ -160,14 +200,10 @@ class Exporter:
         self._look_for_complaints()
 
     def stop(self):
-        """Stops it like systemd, and raises an error unless it exits cleanly.
-
-        Returns the seconds that this took, measured by a Stopwatch.
-        """
+        """Stops it like systemd, and raises an error unless it exits cleanly."""
         if self._stopped:
-            return 0.0
+            return
         self._stopped = True
-        watch = Stopwatch()
         self._process.send_signal(signal.SIGTERM)
         try:
             code = self._process.wait(timeout=HANG_SECONDS)
@@ -176,11 +212,9 @@ class Exporter:
             self._process.wait()
             raise AssertionError(
                 f'SIGTERM did not end the exporter within {HANG_SECONDS} s') from None
-        seconds = watch.seconds()
         self._look_for_complaints()
         if code != 0:
             raise AssertionError(f'after SIGTERM the exporter exited with {code}')
-        return seconds
 
     def _look_for_complaints(self):
         if report := _SANITIZER.search(self.log()):

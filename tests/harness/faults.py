@@ -21,6 +21,7 @@ from wire import Wire
 
 NOBODY = 65534  # a user without access to corosync
 
+CHANGE_SECONDS = 30  # until a page shows it, with the default token timeout
 OUTAGE_SECONDS = 5
 ESCALATION_SECONDS = 60
 NEXT_FAULT_SECONDS = 90
@@ -135,14 +136,14 @@ def _restart_one_after_the_other(cluster):
         cluster.lab.stop(node)
         time.sleep(RESTART_SECONDS)
         cluster.lab.start(node)
-        cluster.wait_for(node, 'corosync_members', len(cluster.lab.nodes))
+        cluster.exporters[node].wait_for('corosync_members', len(cluster.lab.nodes), CHANGE_SECONDS)
         time.sleep(RESTART_SECONDS)
 
 
 def _lose_quorum_for_a_moment(cluster):
     cluster.lab.cut(2)
     cluster.lab.cut(3)
-    cluster.wait_for(1, 'corosync_quorate', 0)
+    cluster.exporters[1].wait_for('corosync_quorate', 0, CHANGE_SECONDS)
     time.sleep(OUTAGE_SECONDS / 2)  # the nodes need about the other half to form a ring again
     cluster.lab.heal(2)
     cluster.lab.heal(3)
@@ -155,9 +156,9 @@ def _cut_link_1_of_3(cluster):
 def _flap_link_1_of_3(cluster):
     for _ in range(FLAPS):
         cluster.lab.cut(3, 1)
-        cluster.wait_for(1, 'corosync_link_connected', 0, node_id='3', link='1')
+        cluster.exporters[1].wait_for('corosync_link_connected', 0, CHANGE_SECONDS, node_id='3', link='1')
         cluster.lab.heal(3, 1)
-        cluster.wait_for(1, 'corosync_link_connected', 1, node_id='3', link='1')
+        cluster.exporters[1].wait_for('corosync_link_connected', 1, CHANGE_SECONDS, node_id='3', link='1')
 
 
 def _lengthen_the_link_of_2(cluster):
@@ -256,7 +257,7 @@ def _shrink_to_two(cluster):
             f'config_version: {version}', f'config_version: {version + 1}')
         cluster.lab.reload(conf)
         for other in cluster.exporters:
-            cluster.wait_for(other, 'corosync_node_member', None, node_id=str(node))
+            cluster.exporters[other].wait_for('corosync_node_member', None, CHANGE_SECONDS, node_id=str(node))
 
 
 def _kill_1_and_2(cluster):
@@ -317,7 +318,7 @@ def _start_3_with_an_older_version(cluster):
     cluster.lab.reload(conf.replace('config_version: 1', 'config_version: 2'), {3: conf})
     for _ in range(FLAPS):
         subprocess.run(cluster.lab.command(3, 'corosync', '-f'), capture_output=True, timeout=30)
-        cluster.wait_for(1, 'corosync_link_connected', 0, node_id='3', link='0')
+        cluster.exporters[1].wait_for('corosync_link_connected', 0, CHANGE_SECONDS, node_id='3', link='0')
 
 
 def _reset_3(cluster):
@@ -347,7 +348,7 @@ def _reboot_one_after_the_other(cluster):
         cluster.shut_down(node)
         time.sleep(REBOOT_SECONDS)
         cluster.boot(node)
-        cluster.wait_for(node, 'corosync_members', len(cluster.lab.nodes))
+        cluster.exporters[node].wait_for('corosync_members', len(cluster.lab.nodes), CHANGE_SECONDS)
         time.sleep(LOOK_SECONDS)
 
 

@@ -3,13 +3,10 @@
 
 import collections
 import json
-import time
 
 import case
 from prophecy import ANSWERS
 from waiting import wait_until
-
-FORM_SECONDS = 30
 
 
 class Foretold:
@@ -19,17 +16,19 @@ class Foretold:
     ORDER = ()  # the nodes, in the order in which they stop
     UNKNOWN = frozenset()  # the causes that an unknown answer may have
     ANSWERED = (True, False)  # the test must get at least one of these answers
-    PAUSE_SECONDS = 0  # between two stops
+    PASSING = frozenset({'not_read', 'forming', 'busy', 'unreachable', 'no_proof'})  # causes that end by themselves
     CRASHES = (1, 3)  # of the stops, by number; the others are clean
 
     def setUp(self):
         super().setUp()
-        self.exporters = {node: self.start_connected_exporter(node) for node in self.lab.nodes}
+        self.exporters = {node: self.start_exporter(node) for node in self.lab.nodes}
+        for exporter in self.exporters.values():
+            exporter.wait_until_ready()
+            self.assert_agrees(exporter)
         self.tally = collections.Counter()
 
     def test_each_stop_is_foretold(self):
         for number, node in enumerate(self.ORDER):
-            time.sleep(self.PAUSE_SECONDS)
             left = [other for other in self.lab.nodes if self.lab.runs(other) and other != node]
             if not left or not self.lab.status(left[0]).quorate:
                 break
@@ -54,18 +53,16 @@ class Foretold:
         def answer():
             said = self.exporters[node].get('/api/v1/may-stop' + query)
             document = json.loads(said.body)
-            if document['cause'] in ('not_read', 'forming', 'busy', 'unreachable'):
+            if document['cause'] in self.PASSING:
                 return None
             document['may_stop'] = document.get('may_stop')
             self.assertEqual(document['may_stop'], ANSWERS[said.status], document)
             return document
-        return wait_until(answer, case.NOTICE_SECONDS, f'node {node} answers may-stop{query}')
+        return wait_until(answer, case.RETURN_SECONDS, f'node {node} answers may-stop{query}')
 
     def assert_came_true(self, node, other, foretold, members):
-        # The tool asks for the verdict before the members, so the first verdict may be from before the stop.
-        wait_until(lambda: (status := self.lab.status(other)) and status.members == members,
-                   FORM_SECONDS, f'node {other} is in a cluster of {members} members')
         status = self.lab.status(other)
+        self.assertEqual(status.members, members)
         self.tally[foretold['may_stop']] += 1
         if foretold['may_stop'] is None:
             self.assertIn(foretold['cause'], self.UNKNOWN, foretold)

@@ -2,7 +2,6 @@
 """The expected values of the links and the totem protocol, from corosync's own tools."""
 
 import re
-import time
 
 import case
 import lab
@@ -15,12 +14,6 @@ OFTEN = '--corosync.poll-interval=1s'
 # Some values change with each packet. It can take several comparisons until all values on a page are
 # between those that the tools report before and after it.
 AGREE_SECONDS = 15
-
-# Corosync pings a link every 0.4 s. It is down after 0.8 s without an answer, and up after two answers.
-LINK_SECONDS = 5
-
-# The longest time that the exporter needs for a reading, on a busy machine.
-READING_SECONDS = 0.2
 
 LINK_FAMILIES = ('corosync_node_reachable', 'corosync_link_')
 # Not corosync_config_finding, nor what the kernel shows of the clients: they belong to no collector.
@@ -84,34 +77,15 @@ class HealthCase(case.ClusterCase):
         return wait_until(lambda: self._healthy_page(exporter), seconds,
                           f"links and totem on node {exporter.node}'s page agree with corosync's tools")
 
-    def wait_for_link(self, exporter, connected, **link):
-        """Waits until the page shows the link as up (1) or down (0). Returns the page."""
-        return self.wait_for(exporter, 'corosync_link_connected', connected,
-                             LINK_SECONDS + case.POLL_SECONDS, **link)
-
-    def complaints(self, exporter, is_frozen=False):
-        """The warnings and errors in its log. While a machine stalls, or corosync is frozen, links go down."""
-        is_excused = is_frozen or any(end - begin > 0.2 for begin, end in self.stalls.spans)
+    def complaints(self, exporter):
+        """The warnings and errors in its log. While a machine stalls, links go down."""
+        is_excused = any(end - begin > 0.2 for begin, end in self.stalls.spans)
         return [line for line in exporter.log().splitlines()
                 if re.search('level=(warn|error)', line) and not (is_excused and 'links down' in line)]
 
-    def fresh_page(self, exporter):
-        """Waits for a reading that began after this call. Returns its page."""
-        start = time.monotonic()
-
-        def fresh():
-            page = exporter.page()
-            passed = time.monotonic() - start
-            return page if all(self._age(page, source) < passed - READING_SECONDS
-                               for source in ('cmap', 'cfg')) else None
-        return wait_until(fresh, case.POLL_SECONDS + case.AGREE_SECONDS, 'a new reading')
-
-    def _age(self, page, source):
-        return page.value('corosync_exporter_source_age_seconds', source=source)
-
     def _healthy_page(self, exporter):
         before = health_families(self.lab, exporter.node)
-        page = self.fresh_page(exporter)
+        page = exporter.fresh_page()
         after = health_families(self.lab, exporter.node)
         differences = _differences(page, before, after)
         if differences:

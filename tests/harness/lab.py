@@ -5,7 +5,9 @@ import atexit
 import contextlib
 import dataclasses
 import datetime
+import functools
 import glob
+import itertools
 import os
 import pathlib
 import re
@@ -13,7 +15,7 @@ import shutil
 import subprocess
 import tempfile
 
-from waiting import wait_until
+from waiting import run, wait_until
 
 PROGRAM = pathlib.Path(__file__).resolve().parents[2] / 'deploy' / 'lab'
 
@@ -28,6 +30,11 @@ UDPU = {'transport': 'udpu', 'crypto_cipher': 'none', 'crypto_hash': 'none'}
 # The token and the messages that form a ring are shorter than this, the first message of a sync is longer.
 SYNC_BYTES = 400
 
+# In corosync's log.
+TOKEN_LOST = 'A processor failed'
+NEW_RING = 'A new membership'
+SYNCED = 'Completed service synchronization'
+
 
 def _is_corosync_2():
     corosync = shutil.which('corosync', path=os.environ['PATH'] + ':/usr/sbin:/sbin')
@@ -40,12 +47,18 @@ LOGS_WHOLE_SECONDS = IS_COROSYNC_2 or os.environ.get('COROSYNC_LAB_TIMESTAMP') =
 
 
 class Lab:
-    """One cluster, in its own directory. Node numbers start at 1."""
+    """One cluster, in its own directory. Node numbers start at 1.
 
-    def __init__(self, directory, nodes=3, links=1, **conf):
+    A fault returns once corosync has logged it: for the loss of a node, once the others have a membership without it.
+    With `wait=False` it returns at once, and so do all faults of a lab with `waits=False`. Whether corosync notices
+    lose(), narrow() or a block() of long packets depends on the traffic, so the test calls wait_for_log().
+    """
+
+    def __init__(self, directory, nodes=3, links=1, waits=True, **conf):
         self.directory = pathlib.Path(directory)
         self.nodes = range(1, nodes + 1)
         self.links = range(links)
+        self._waits = waits
         self._conf = conf
         self._restore_conf = None  # reload() or restart(), if corosync has another configuration now
         self._off = set()  # nodes whose corosync was stopped or killed
@@ -74,39 +87,55 @@ class Lab:
     # --- faults ---
 
     def start(self, node):
+        since = self.log_ends()
         self._lab('start', node)
         self._off.discard(node)
+        if self._waits:
+            pid = (self.directory / f'node{node}' / 'corosync.pid').read_text().strip()
+            wait_until(lambda: self.logged(node, NEW_RING, since) or not os.path.exists(f'/proc/{pid}'), SETTLE_SECONDS,
+                       f"node {node}'s corosync forms its first ring, or ends")
 
-    def stop(self, node):
+    def stop(self, node, wait=True):
         self._lab('stop', node)
         self._off.add(node)
+        self._wait_until_lost(node, wait)
 
-    def kill(self, node):
+    def kill(self, node, wait=True):
         self._lab('kill', node)
         self._off.add(node)
         self._frozen.discard(node)
+        self._wait_until_lost(node, wait)
 
-    def freeze(self, node):
+    def freeze(self, node, wait=True):
         self._lab('freeze', node)
         self._frozen.add(node)
+        self._wait_until_lost(node, wait)
 
     def thaw(self, node):
         self._lab('thaw', node)
         self._frozen.discard(node)
 
-    def cut(self, node, *link):
+    def cut(self, node, *link, wait=True):
+        since = self.log_ends()
         self._lab('cut', node, *link)
         self._cut.add(node)
+        if not link:
+            self._wait_until_lost(node, wait)
+        elif wait:
+            self._wait_until_down(node, self._awake() - {node}, link, since)
 
     def heal(self, node, *link):
         self._lab('heal', node, *link)
         if not link:
             self._cut.discard(node)
 
-    def deafen(self, node, other):
-        """The two nodes do not receive each other's packets; every other node receives both."""
-        self._lab('deafen', node, other)
-        self._deaf.add((node, other))
+    def deafen(self, node, *others):
+        """The node and these others do not receive each other's packets; every other node receives all."""
+        since = self.log_ends()
+        for other in others:
+            self._lab('deafen', node, other)
+            self._deaf.add((node, other))
+        self._wait_until_down(node, self._awake() & set(others), self.links, since)
 
     def hear(self, node, other):
         self._lab('hear', node, other)
@@ -121,8 +150,11 @@ class Lab:
 
     def block(self, node, least_bytes=0):
         """A firewall drops corosync's packets of at least this size to the node, also its own."""
+        since = self.log_ends()
         self._blocked[node] = ('INPUT', '-p', 'udp', '-m', 'length', '--length', f'{least_bytes}:', '-j', 'DROP')
         subprocess.run(self.command(node, 'iptables', '-A', *self._blocked[node]), check=True)
+        if self._waits and not least_bytes:
+            self.wait_for_log([node], TOKEN_LOST, since)
 
     def unblock(self, node):
         subprocess.run(self.command(node, 'iptables', '-D', *self._blocked.pop(node)), check=True)
@@ -135,13 +167,16 @@ class Lab:
         else:
             self._losing.discard(node)
 
-    def reload(self, conf, others=None):
+    def reload(self, conf, others=None, wait=True):
         """Replaces every node's corosync.conf, and makes corosync read it. `others` has the nodes that get
         a different one: {node: conf}."""
         self._configure(dict.fromkeys(self.nodes, conf) | (others or {}), self.reload)
+        since = self.log_ends()
         # Corosync refuses it during a sync.
         wait_until(lambda: self.run(self.nodes[0], 'corosync-cfgtool', '-R') is not None, SETTLE_SECONDS,
                    'corosync-cfgtool -R succeeds')
+        for node in self._awake() & self.logged_members(self.nodes[0]) if self._waits and wait else ():
+            self.wait_for_log([node], 'Config reload requested', since)
 
     def restart(self, conf, kills=False):
         """Replaces every node's corosync.conf, and restarts all nodes.
@@ -151,7 +186,7 @@ class Lab:
         """
         for node in set(self.nodes) - self._off:
             with contextlib.suppress(RuntimeError) if kills else contextlib.nullcontext():
-                (self.kill if kills else self.stop)(node)
+                (self.kill if kills else self.stop)(node, wait=False)
         self._configure(dict.fromkeys(self.nodes, conf), self.restart)
         for node in self.nodes:
             self.start(node)
@@ -187,7 +222,26 @@ class Lab:
         if self._restore_conf:
             self._restore_conf(self.conf())
 
+    def _awake(self):
+        return set(self.nodes) - self._off - self._frozen
+
+    def _wait_until_lost(self, node, wait):
+        def is_lost():
+            return all(self.logged_members(other) <= {node} if other == node else node not in self.logged_members(other)
+                       for other in self._awake())
+        if self._waits and wait:
+            wait_until(is_lost, SETTLE_SECONDS, f'each corosync logs the loss of node {node}')
+
+    def _wait_until_down(self, node, others, links, since):
+        if self._waits and 'transport: knet' in self._conf_file.read_text():  # no other one watches its links
+            for other, link in itertools.product(others, links):
+                self.wait_for_log([other], f'host: {node} link: {link} is down', since)
+
     def _wait_until_whole(self):
+        # First by the log, because corosync spins if a tool asks during a sync.
+        if self._waits:
+            wait_until(lambda: all(len(self.logged_members(node)) == len(self.nodes) for node in self.nodes),
+                       SETTLE_SECONDS, 'each corosync logs a membership of all nodes')
         for node in self.nodes:
             wait_until(lambda: self._is_whole(node), SETTLE_SECONDS,
                        f'node {node} sees the whole cluster', pause=0.25)  # each try starts a program
@@ -219,8 +273,7 @@ class Lab:
 
     def run(self, node, *command):
         """Runs a command inside a node. Returns its output, or None if it failed."""
-        done = subprocess.run(self.command(node, *command),
-                              capture_output=True, text=True, timeout=60)
+        done = run(self.command(node, *command))
         return done.stdout if done.returncode == 0 else None
 
     def runs(self, node):
@@ -304,17 +357,15 @@ class Lab:
     def faulty_rings(self, node):
         """The output of corosync 2's corosync-cfgtool -s: {ring: whether it is faulty}."""
         # Its exit status is 1 if a ring is faulty.
-        said = subprocess.run(self.command(node, 'corosync-cfgtool', '-s'), capture_output=True, text=True,
-                              timeout=60).stdout
+        said = run(self.command(node, 'corosync-cfgtool', '-s')).stdout
         return {int(ring): 'FAULTY' in words for ring, words in re.findall(r'^RING ID (\d+)\n((?:\t.*\n)*)', said,
                                                                            re.MULTILINE)}
 
     def status(self, node):
         """The output of corosync-quorumtool, or None if corosync does not answer."""
         # Its exit status reports quorum, so only the output shows whether corosync answered.
-        done = subprocess.run(self.command(node, 'corosync-quorumtool', '-s', '-i'),
-                              capture_output=True, text=True, timeout=60)
-        return Status.of(done.stdout) if 'Quorate:' in done.stdout else None
+        done = run(self.command(node, 'corosync-quorumtool', '-s', '-i'))
+        return Status.of(done.stdout) if 'Flags:' in done.stdout else None
 
     def answers(self, node):
         """Whether corosync accepts connections."""
@@ -325,6 +376,32 @@ class Lab:
     def log_end(self, node):
         """The present end of the log, for log(since=...)."""
         return self.log_file(node).stat().st_size
+
+    def log_ends(self):
+        """The same of all nodes, for logged() and wait_for_log()."""
+        return {node: self.log_end(node) for node in self.nodes}
+
+    def logged(self, node, words, since):
+        """The lines with these words."""
+        return [line.text for line in self.log(node, since[node], (words.encode(),))]
+
+    def wait_for_log(self, nodes, words, since, times=1):
+        """Waits until the corosync of one of the nodes has logged the words. Returns that node."""
+        return wait_until(lambda: next((node for node in nodes if len(self.logged(node, words, since)) >= times), None),
+                          SETTLE_SECONDS, f'the fault happens: a corosync of {nodes} logs "{words}"')
+
+    def logged_members(self, node):
+        """The members of the last ring whose sync has ended."""
+        ring = synced = set()
+        for line in self.log_file(node).read_text(errors='replace').splitlines():
+            if 'Corosync Cluster Engine' in line:  # it starts or exits
+                ring = synced = set()
+            elif NEW_RING in line:
+                ids = {what: set(map(int, nodes.split())) for what, nodes in re.findall(r'(joined|left):([ \d]+)', line)}
+                ring = ring - ids.get('left', set()) | ids.get('joined', set())
+            elif SYNCED in line:
+                synced = ring
+        return synced
 
     def log(self, node, since=0, containing=(b'',)):
         with open(self.log_file(node), 'rb') as file:
@@ -337,12 +414,11 @@ class Lab:
         return self.directory.with_suffix('.conf')
 
     def log_file(self, node):
-        name = 'corosync.out' if self._conf.get('log_to_stderr') else 'corosync.log'
+        name = 'corosync.out' if self._conf.get('log_to_stderr', True) else 'corosync.log'
         return self.directory / f'node{node}' / 'log' / name
 
     def _lab(self, *arguments):
-        done = subprocess.run([PROGRAM, '--dir', self.directory, *map(str, arguments)],
-                              capture_output=True, text=True, timeout=60)
+        done = run([PROGRAM, '--dir', self.directory, *map(str, arguments)])
         if done.returncode != 0:
             raise RuntimeError(f'lab {" ".join(map(str, arguments))}: {done.stderr.strip()}')
         return done.stdout
@@ -358,11 +434,23 @@ def _long_packets(other, link):
             '-m', 'length', '--length', '1000:', '-j', 'DROP')
 
 
-def corosync_conf(nodes, links=1, *, named=True, names=None, votes=None, provider=True,
-                  totem=None, quorum=None, device=None, debug=(), system=None, log_to_stderr=False):
-    """The default corosync.conf of the lab, with changes for the test."""
-    conf = subprocess.run([PROGRAM, 'conf', '--nodes', str(nodes), '--links', str(links)],
+@functools.cache
+def _default_conf(nodes, links):
+    return subprocess.run([PROGRAM, 'conf', '--nodes', str(nodes), '--links', str(links)],
                           capture_output=True, text=True, check=True).stdout
+
+
+def corosync_conf(nodes, links=1, *, named=True, names=None, votes=None, provider=True,
+                  totem=None, quorum=None, device=None, debug=(), system=None, log_to_stderr=True, log_to_file=False,
+                  realtime=False):
+    """The default corosync.conf of the lab, with changes for the test.
+
+    A thread writes corosync's log file, and a reload drops the lines that wait for it. Stderr gets each at once.
+    At realtime priority, two corosyncs that start or spin would stop all other processes on two cores.
+    """
+    conf = _default_conf(nodes, links)
+    if not realtime and not IS_COROSYNC_2:
+        system = {'sched_rr': 'no', 'priority': -5} | (system or {})
     if not named:
         conf = re.sub(r'^ *name: .*\n', '', conf, flags=re.MULTILINE)
     for node, name in (names or {}).items():
@@ -376,7 +464,9 @@ def corosync_conf(nodes, links=1, *, named=True, names=None, votes=None, provide
     elif system:
         conf += conf_lines({'system': system}, '')
     if log_to_stderr:
-        conf = conf.replace('to_stderr: no', 'to_stderr: yes').replace('to_logfile: yes', 'to_logfile: no')
+        conf = conf.replace('to_stderr: no', 'to_stderr: yes')
+    if not log_to_file:
+        conf = conf.replace('to_logfile: yes', 'to_logfile: no')
     for subsystem in debug:
         conf = conf.replace('logging {\n', 'logging {\n' + conf_lines(
             {'logger_subsys': {'subsys': subsystem, 'debug': 'on'}}, '    '))

@@ -7,7 +7,7 @@ import subprocess
 
 import case
 from prophecy import ANSWERS
-from waiting import wait_until
+from waiting import run, wait_until
 
 SCRIPT = pathlib.Path(__file__).resolve().parents[2] / 'deploy' / 'may-stop'
 
@@ -15,6 +15,9 @@ PORT = case.FIRST_PORT
 
 # A sync waits for a quorum device, and a ring that cannot be formed takes several tries.
 DECIDE_SECONDS = 40
+
+# Reasons of the script that end by themselves.
+PASSING = 'is busy|been read yet|is forming|no recent proof'
 
 
 def address_of(node):
@@ -37,7 +40,7 @@ class MaintenanceCase(case.ClusterCase):
         for node in cls.lab.nodes:
             subprocess.run(cls.lab.command(node, 'mount', '--bind', hosts, '/etc/hosts'), check=True)
 
-    def start_exporters(self, *flags, **how):
+    def start_exporters(self, *flags, ready=True, **how):
         """Each node's exporter listens on the default port, on its link and on localhost."""
         self.exporters = {}
         for node in self.lab.nodes:
@@ -45,6 +48,8 @@ class MaintenanceCase(case.ClusterCase):
             self.exporters[node] = self.start_exporter(
                 node, '--corosync.poll-interval=1s', *flags,
                 *(f'--web.listen-address={host}:{PORT}' for host in hosts), **how)
+        for node in filter(self.lab.runs, self.lab.nodes) if ready else ():
+            self.exporters[node].wait_until_ready()
 
     def wait_for_answer(self, asked, about, may_stop, cause):
         """Waits until the exporter of node `asked` gives this answer, and returns it."""
@@ -56,31 +61,29 @@ class MaintenanceCase(case.ClusterCase):
             return document
         return wait_until(answer, DECIDE_SECONDS, f'node {asked} answers about node {about}')
 
-    def metric(self, asked, about):
-        return self.exporters[asked].page().find('corosync_quorate_without_node', node_id=str(about))
+    def wait_for_metric(self, asked, about, value):
+        self.exporters[asked].wait_for('corosync_quorate_without_node', value, node_id=str(about))
 
     def warnings(self, node):
         return {warning['kind'] for warning in self.exporters[node].status()['warnings']}
 
     def run_script(self, node, arguments, prefix=()):
-        return subprocess.run(self.lab.command(node, *prefix, SCRIPT, *arguments), capture_output=True, text=True,
-                              timeout=120)
+        return run(self.lab.command(node, *prefix, SCRIPT, *arguments))
 
     def wait_for_script(self, node, arguments, status, prefix=()):
         """Runs deploy/may-stop on the node until it exits with this status, and returns its output."""
         def output():
             done = self.run_script(node, arguments, prefix)
             self.assertEqual(done.returncode, status, done.stdout + done.stderr)
-            self.assertNotRegex(done.stdout, 'is busy|been read yet|is forming|no recent proof')
+            self.assertNotRegex(done.stdout, PASSING)
             return done.stdout + done.stderr
         return wait_until(output, DECIDE_SECONDS, f'may-stop {arguments} exits with {status}')
 
     def assert_quorate(self, nodes, quorate):
         """Waits until corosync-quorumtool reports only these nodes as members, and this verdict."""
         def is_reported(node):
-            status = self.lab.status(node)
+            # The tool asks for the verdict before the members, so it must not begin before the sync has ended.
+            status = self.lab.logged_members(node) == set(nodes) and self.lab.status(node)
             return status and {member for member, _ in status.votes} == set(nodes) and status.quorate == quorate
         for node in nodes:
             wait_until(lambda: is_reported(node), DECIDE_SECONDS, f'node {node} in {nodes}: quorate is {quorate}')
-            # The tool asks for the verdict before the members, so that verdict may be from before the stop.
-            self.assertEqual(self.lab.status(node).quorate, quorate)

@@ -5,6 +5,7 @@ import contextlib
 import ctypes
 import dataclasses
 import http.client
+import os
 import socket
 import ssl
 import time
@@ -33,6 +34,9 @@ class Answer:
 @contextlib.contextmanager
 def network_of(pid):
     """Moves the calling thread into the process's network. Sockets that it creates there stay there."""
+    if pid == os.getpid():  # a container may not even enter its own
+        yield
+        return
     with open('/proc/thread-self/ns/net') as own, open(f'/proc/{pid}/ns/net') as other:
         _enter_network(other)
         try:

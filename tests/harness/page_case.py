@@ -49,7 +49,6 @@ class PageCase(case.ClusterCase):
 
 
 def main(*tools):
-    case.skip_without_lab()
     if reason := browser.reason_to_skip():
         case.skip(reason)
     case.main(*tools)

@@ -6,7 +6,6 @@ import json
 import subprocess
 import urllib.parse
 
-import case
 import namespaces
 
 PORT = 9090
@@ -69,12 +68,12 @@ def storage_of(file):
     return file.with_suffix('.data')
 
 
-class PrometheusCase(case.ClusterCase):
-    """Tests with a Prometheus in node 1."""
+class WithPrometheus:
+    """For a case.ExporterCase: a Prometheus in node 1."""
 
     def start_prometheus(self, conf):
         """Starts Prometheus. It runs until the end of the test."""
-        self._prometheus = Prometheus.inside(self.lab, 1, self.work, conf)
+        self._prometheus = Prometheus.inside(self.lab, 1, self.home, conf)
         self.addCleanup(self._prometheus.stop)
 
     def query(self, expression):

@@ -35,13 +35,13 @@ class RecordCase(case.ClusterCase):
 
     def start_connected(self, machine=None, node=1):
         started = self.start(machine, node)
-        self.wait_until_read(started)
+        started.wait_until_ready()
         self.wait_until_synced(started)
         return started
 
     def wait_until_synced(self, exporter):
-        self.wait_for(exporter, 'corosync_exporter_storage_up', 1, RETRY_SECONDS)
-        self.wait_for(exporter, 'corosync_exporter_storage_unsynced_seconds', 0, RETRY_SECONDS)
+        exporter.wait_for('corosync_exporter_storage_up', 1, RETRY_SECONDS)
+        exporter.wait_for('corosync_exporter_storage_unsynced_seconds', 0, RETRY_SECONDS)
 
     def resets_of(self, exporter):
         page = exporter.page()

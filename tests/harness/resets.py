@@ -8,6 +8,7 @@ import pathlib
 import shutil
 import subprocess
 import tempfile
+import unittest
 import uuid
 
 TOOLS = ('mkfs.ext4', 'fsfreeze', 'mount', 'umount')
@@ -18,6 +19,8 @@ _DISK_BYTES = 16 * 2**20
 
 class Machine:
     def __init__(self, lab, node):
+        if subprocess.run(['losetup', '--find'], capture_output=True).returncode != 0:
+            raise unittest.SkipTest('this machine has no loop device for a disk')
         self._lab = lab
         self._node = node
         self._work = pathlib.Path(tempfile.mkdtemp(prefix=f'machine{node}-', dir=lab.directory.parent))
@@ -111,4 +114,4 @@ class Machine:
         self._run('mount', '-o', 'loop,commit=600', self._image, self._disk)
 
     def _run(self, *command):
-        subprocess.run(self._lab.command(self._node, *command), check=True, timeout=60)
+        subprocess.run(self._lab.command(self._node, *command), check=True)

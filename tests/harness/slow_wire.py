@@ -37,6 +37,7 @@ def main():
     delay, loss = map(float, sys.argv[1:3])
     ends = [_tap(interface) for interface in sys.argv[3:]]
     others = dict(zip(ends, reversed(ends)))
+    chance = random.Random(1)
     under_way = collections.deque()  # (arrival time, socket, frame), in the order of arrival
     print('ready', flush=True)
     while True:
@@ -46,7 +47,7 @@ def main():
             break
         for end in readable:
             frame, address = end.recvfrom(_FRAME_SIZE)
-            if address[2] != socket.PACKET_OUTGOING and random.random() >= loss:
+            if address[2] != socket.PACKET_OUTGOING and chance.random() >= loss:
                 under_way.append((time.monotonic() + delay, others[end], frame))
         while under_way and under_way[0][0] <= time.monotonic():
             _, end, frame = under_way.popleft()

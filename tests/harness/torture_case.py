@@ -7,9 +7,7 @@ from namespaces import Client
 from waiting import every
 
 
-class TortureCase(case.ClusterCase):
-    NODES = 1
-
+class TortureCase(case.FakeCase):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
@@ -26,6 +24,6 @@ class TortureCase(case.ClusterCase):
 
     def lasting_descriptors(self, exporter):
         """Their number once the exporter has made all its connections. One page may count a passing one, too."""
-        self.wait_until_read(exporter)
-        self.assert_agrees(exporter)
+        exporter.wait_for_log('source=kernel')  # it is read last, and fails: the fake has no sockets
+        exporter.fresh_page()
         return min(exporter.page().value('process_open_fds') for _ in every(0.05, 0.3))

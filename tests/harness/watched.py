@@ -4,11 +4,9 @@ links."""
 
 import contextlib
 
-import case
 import exporter
 import lab
 import resets
-from waiting import POLL_SECONDS, wait_until
 
 SERVE_PORT = 10056
 
@@ -20,7 +18,7 @@ class WatchedCluster:
     """`number` must be unique in the tower. Call down() at the end."""
 
     def __init__(self, tower, number, work, *, nodes=3, links=1, conf=None):
-        self.lab = lab.Lab(work / 'lab', nodes, links, **(CONF | (conf or {})))
+        self.lab = lab.Lab(work / 'lab', nodes, links, waits=False, **(CONF | (conf or {})))
         self.work = work
         self.exporters = {}  # {node: its newest exporter}
         self.machines = {}  # {node: resets.Machine}, after keep_records()
@@ -71,11 +69,6 @@ class WatchedCluster:
             self.lab, node, f'--web.listen-address={self._addresses[node]}:{SERVE_PORT}', *storage,
             port=SERVE_PORT, stderr=self.work / f'exporter-{node}.log', **how)
         self.exporters[node].wait_until_serving()
-
-    def wait_for(self, node, family, value, seconds=3 * case.NOTICE_SECONDS, **labels):
-        """Waits until the node's page has this value."""
-        wait_until(lambda: self.exporters[node].page().find(family, **labels) == value, seconds,
-                   f"node {node}'s page has {family}{labels or ''} {value}", pause=POLL_SECONDS)
 
     # --- the whole machine ---
 

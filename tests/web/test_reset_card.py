@@ -24,12 +24,12 @@ class ResetCardTest(PageCase):
         self.lab.cut(1)
         wait_until(lambda: any(entry.get('lost_seconds', 0) > 2 for entry in machine.entries()), case.RETURN_SECONDS,
                    'the record has some seconds without quorum')
-        self.wait_for(before, 'corosync_exporter_storage_unsynced_seconds', 0)
+        before.wait_for('corosync_exporter_storage_unsynced_seconds', 0)
         machine.reset(before)
         self.lab.mend()
 
         after = self.start_connected_exporter(1, machine.flag)
-        self.wait_for(after, 'corosync_host_resets_total', 1, quorum='lost')
+        after.wait_for('corosync_host_resets_total', 1, quorum='lost')
         for name, how in (('reset-phone', {'width': 390, 'dark': True}), ('reset', {})):
             self.open(after, **how)
             self.shot(name)

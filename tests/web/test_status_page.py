@@ -6,7 +6,6 @@ import functools
 import json
 import re
 import sys
-import time
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
 
@@ -104,8 +103,8 @@ class StatusPageTest(PageCase):
             window.link = document.querySelector('li.link');
             getSelection().selectAllChildren(window.marked);
         })()''')
-        before = self.asked()[1]
-        wait_until(lambda: self.asked()[1] > before + 1, 20, 'the page shows newer latencies')
+        self.lab.cut(2, 0)
+        self.wait_for_page(lambda: self.browser.count('.link.good') == 3, 'shows the link as down', case.RETURN_SECONDS)
         self.assertEqual(self.browser.evaluate('getSelection().toString()'), 'node1')
         self.assertTrue(self.browser.evaluate('window.marked.isConnected && window.link.isConnected'))
         self.assert_no_fault()
@@ -191,8 +190,8 @@ class StatusPageTest(PageCase):
         file.write_text(f'basic_auth_users:\n  admin: {bcrypt("secret", 4)}\n')
         # Both the request of the script and the reload get status 401. Then nothing asks any more.
         self.wait_for_page(lambda: len(self.browser.faults()) == 2, 'asks for a password')
-        time.sleep(QUIET_SECONDS)
-        self.assertEqual(len(self.browser.faults()), 2, self.browser.faults())
+        for _ in every(0.5, QUIET_SECONDS):
+            self.assertEqual(len(self.browser.faults()), 2, self.browser.faults())
 
     def test_it_can_be_read_without_javascript(self):
         exporter = self.start_connected_exporter(1)
