@@ -32,6 +32,10 @@ if(COROSYNC_EXPORTER_SANITIZE)
     $<$<BOOL:$<TARGET_PROPERTY:QUICK_TO_COMPILE>>:-fno-sanitize=undefined>
     -fno-omit-frame-pointer)
   target_link_options(instrumentation INTERFACE -fsanitize=${COROSYNC_EXPORTER_SANITIZE})
+  if(COROSYNC_EXPORTER_FUZZERS) # enough to guide them, and cheap for the other tests of this build
+    target_compile_options(instrumentation INTERFACE
+      $<$<NOT:$<BOOL:$<TARGET_PROPERTY:QUICK_TO_COMPILE>>>:-fsanitize-coverage=inline-8bit-counters,pc-table>)
+  endif()
 else()  # Debian's hardening, which does not work with sanitizers
   target_compile_options(instrumentation INTERFACE
     $<$<NOT:$<CONFIG:Debug>>:-U_FORTIFY_SOURCE;-D_FORTIFY_SOURCE=2> -fstack-protector-strong)

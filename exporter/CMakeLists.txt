@@ -216,7 +216,7 @@ endif()
 set_source_files_properties(web/hooks.cpp PROPERTIES
   COMPILE_DEFINITIONS "${CIVETWEB_HOOKS}" COMPILE_OPTIONS -U_FORTIFY_SOURCE)
 # With sanitizers and without optimisation, these are too slow for the floods and the 256 nodes of test_torture.py.
-if(COROSYNC_EXPORTER_SANITIZE)
+if(COROSYNC_EXPORTER_SANITIZE MATCHES address)
   set_source_files_properties(web/connections.cpp PROPERTIES COMPILE_OPTIONS -O2)
   target_compile_options(model PRIVATE -O1)
   target_compile_options(exposition PRIVATE -O1)

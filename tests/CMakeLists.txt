@@ -1,12 +1,23 @@
-# Everything that ctest runs. Each test has one label, and tests/run selects tests by these:
+# Everything that ctest runs. tests/run selects tests by their label, and never runs two groups of this table at once.
 #
-#   label             the test                                                first run by
-#   unit, static      of one directory; checks the sources or rendered pages  tests/run --fast
-#   cluster, web      needs root: with real corosync; also with a browser     tests/run
-#   release           needs the release, or its tools                         tests/run --extra
-#   cluster_thorough  takes minutes                                           tests/run --extra
-#   fuzz              is in a separate build                                  tests/run --extra
-#   long              takes many minutes                                      tests/run --all
+#   label             the test                                                  first run by
+#
+#   unit, static      of one directory; a cheap check of sources or pages       tests/run
+#   static_thorough   the other checks                                          tests/run --fast, --extra
+#   fake, fuzz        the program on a fake corosync, as root; a fuzzer         tests/run --extra
+#   release           needs the release, or its tools                           tests/run --extra
+#
+#   feature           one case of a main feature, with real corosync            tests/run
+#
+#   cluster, web      a whole file, with real corosync; also with a browser     tests/run --extra
+#
+#   cluster_thorough  the same, if it compares moments or CPU time              tests/run --extra
+#
+#   long              takes many minutes                                        tests/run --all
+#
+#   long_lab          the same, with real corosync                              tests/run --all
+#
+# Work that fills the cores never runs beside the cluster of another test. So a test that has both is RUN_SERIAL.
 
 if(COROSYNC_EXPORTER_BENCHMARKS OR COROSYNC_EXPORTER_TESTS)
   add_subdirectory(harness)
@@ -27,20 +38,11 @@ endif()
 set(python /usr/bin/python3)
 set(skipped 77) # what a test exits with that cannot run here; it says why
 
-# Most of the time to compile a test goes into GoogleTest's headers. The program's files are still compiled alone
-# here, which shows a missing include.
-if(COROSYNC_EXPORTER_SANITIZE MATCHES thread)
-  set(CMAKE_UNITY_BUILD ON)
-  set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
-  # g++ takes the files of such a unit for headers, which should have no anonymous namespace.
-  add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
-endif()
-
 add_subdirectory(unit)
 add_subdirectory(record)
 
 # Runs check-SCRIPT with the other arguments. Most take seconds; the limits allow for a busy machine.
-# With nice, they use the CPU time that the tests on clusters leave.
+# With nice, they use the CPU time that the unit tests leave.
 function(add_check name script)
   add_test(NAME ${name} COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/check-${script} ${ARGN})
   set_tests_properties(${name} PROPERTIES LABELS static SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
@@ -65,16 +67,20 @@ add_check(format format ${PROJECT_SOURCE_DIR})
 add_check(scripts_lint scripts ${PROJECT_SOURCE_DIR})
 add_check(dashboards dashboards)
 add_check(dashboards_notice_faults dashboards --self-test)
-add_check(alerts alerts ${PROJECT_SOURCE_DIR})
+add_check(alerts_of_quorum alerts ${PROJECT_SOURCE_DIR} --quorum)
+add_check(alerts alerts ${PROJECT_SOURCE_DIR} --other)
 add_check(alerts_notice_faults alerts ${PROJECT_SOURCE_DIR} --self-test)
 add_check(alerts_inhibited inhibitions ${inhibitions})
 add_check(alerts_inhibited_notices_faults inhibitions ${inhibitions} --self-test)
 add_check(compose compose ${PROJECT_SOURCE_DIR} $<TARGET_FILE:corosync-exporter>)
 add_check(compose_notices_faults compose ${PROJECT_SOURCE_DIR} $<TARGET_FILE:corosync-exporter> --self-test)
+# These take long, or need more tools.
+set_tests_properties(format scripts_lint dashboards dashboards_notice_faults alerts alerts_notice_faults
+  alerts_inhibited_notices_faults snippets_notice_faults compose PROPERTIES LABELS static_thorough)
 # A quick sample of seeded incidents, and a large one.
 add_test(NAME incidents COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/run)
 add_test(NAME incidents_many COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/run --seed 4 --seeds 24 --incidents 30)
-set_tests_properties(incidents PROPERTIES LABELS static SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
+set_tests_properties(incidents PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
 set_tests_properties(incidents_many PROPERTIES LABELS long SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
 # Each rule needs a test that fails without it.
 add_check(alerts_have_tests alerts ${PROJECT_SOURCE_DIR} --self-test-rules)
@@ -104,7 +110,7 @@ set_tests_properties(package PROPERTIES
 add_test(NAME quickstart
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-quickstart ${PROJECT_SOURCE_DIR})
 set_tests_properties(quickstart PROPERTIES
-  LABELS release FIXTURES_REQUIRED release SKIP_RETURN_CODE ${skipped} TIMEOUT 300)
+  LABELS release RUN_SERIAL ON FIXTURES_REQUIRED release SKIP_RETURN_CODE ${skipped} TIMEOUT 300)
 foreach(name IN ITEMS repository publish)
   add_test(NAME ${name} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/repository/test_${name}.py)
   set_tests_properties(${name} PROPERTIES LABELS release SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
@@ -116,18 +122,18 @@ set_tests_properties(ansible_variables PROPERTIES LABELS release SKIP_RETURN_COD
 add_test(NAME ansible_playbook COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/ansible/long_playbook.py)
 add_test(NAME repository_packages COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/repository/long_packages.py)
 set_tests_properties(ansible_playbook repository_packages PROPERTIES
-  LABELS long RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 3600)
+  LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 3600)
 foreach(suite bookworm trixie)
   add_test(NAME package_on_${suite}
     COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/package/test_package.py ${suite})
   set_tests_properties(package_on_${suite} PROPERTIES
-    LABELS long RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
+    LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
 endforeach()
 
 add_test(NAME release COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/check-release ${PROJECT_SOURCE_DIR})
 add_test(NAME image COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/image/test_image.py)
 set_tests_properties(release image PROPERTIES
-  LABELS long RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
+  LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
 
 # The portable program has its own toolchain, and takes minutes to build. Only the first check needs no such build.
 add_check(portable_imports portable-imports ${PROJECT_SOURCE_DIR} $<TARGET_FILE:corosync-exporter>)
@@ -137,32 +143,29 @@ foreach(architecture amd64 arm64)
 endforeach()
 add_test(NAME portable_packages COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/package/test_portable.py)
 set_tests_properties(portable_amd64 portable_arm64 portable_packages PROPERTIES
-  LABELS long RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
+  LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
 set_tests_properties(release PROPERTIES TIMEOUT 5400) # builds the program six times
 
-# Other builds of the sources. With nice, they use the CPU time that the long tests on clusters leave.
+# Other builds of the sources.
 foreach(script IN ITEMS coverage compilers cross)
   add_test(NAME ${script} COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/${script})
 endforeach()
 add_test(NAME versions_build COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/versions --build-only)
 set_tests_properties(coverage compilers cross versions_build PROPERTIES RESOURCE_LOCK compiler)
-# Has no lock and the lowest priority, so it runs while the others download, unpack and boot.
+# Has no lock and the lowest priority, so it runs while the others download and unpack.
 add_test(NAME tidy COMMAND nice -n 19 ${CMAKE_CURRENT_SOURCE_DIR}/tidy)
 # Compilers are faster if malloc uses huge pages.
 set_tests_properties(coverage compilers cross versions_build tidy PROPERTIES
   LABELS long ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.hugetlb=1 SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
 
-# Some of its tests measure times. Tests with the lock "stopwatch" run one at a time, and the builds beside them
-# have a lower priority.
 add_test(NAME versions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/versions)
 set_tests_properties(versions PROPERTIES
-  LABELS long ENVIRONMENT COROSYNC_EXPORTER_STORM=--beside-builds
-  DEPENDS versions_build RESOURCE_LOCK stopwatch SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
+  LABELS long DEPENDS versions_build RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
 
-# The programs of the benchmarks are built in build/release, so this waits for the other tests that use it.
+# The programs of the benchmarks are built in build/release, so this waits for the test that builds there.
 add_test(NAME benchmarks_build COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/benchmark/build-in-release)
 set_tests_properties(benchmarks_build PROPERTIES
-  LABELS release DEPENDS "package;quickstart" FIXTURES_SETUP benchmarks RESOURCE_LOCK compiler TIMEOUT 1800)
+  LABELS release DEPENDS package FIXTURES_SETUP benchmarks RESOURCE_LOCK compiler TIMEOUT 1800)
 # The first runs each part for a moment. It judges no time, but no callback may be lost.
 set(benchmark ${python} ${CMAKE_CURRENT_SOURCE_DIR}/benchmark/run --no-build)
 add_test(NAME benchmarks COMMAND ${benchmark} --quick)
@@ -172,6 +175,7 @@ set_tests_properties(benchmarks soak soak_notices_a_leak PROPERTIES
   ENVIRONMENT BENCHMARK_BUILD=build/release FIXTURES_REQUIRED benchmarks RUN_SERIAL ON
   SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
 set_tests_properties(benchmarks PROPERTIES LABELS release)
+set_tests_properties(package benchmarks_build PROPERTIES ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.hugetlb=1)
 set_tests_properties(soak soak_notices_a_leak PROPERTIES LABELS long)
 
 string(REPLACE "." "\\." version_pattern ${COROSYNC_EXPORTER_VERSION})
@@ -180,80 +184,17 @@ set_tests_properties(version PROPERTIES
   LABELS static
   PASS_REGULAR_EXPRESSION "^corosync-exporter, version ${version_pattern} \\(revision [^)]*\\)\n$")
 
-# On a real cluster, ThreadSanitizer finds nothing that it does not find in the unit tests.
-if(NOT COROSYNC_EXPORTER_SANITIZE MATCHES thread)
-  file(GLOB cluster_tests CONFIGURE_DEPENDS
-    ${CMAKE_CURRENT_SOURCE_DIR}/cluster/test_*.py ${CMAKE_CURRENT_SOURCE_DIR}/web/test_*.py)
-  foreach(path IN LISTS cluster_tests)
-    cmake_path(GET path STEM name)
-    cmake_path(GET path PARENT_PATH directory)
-    cmake_path(GET directory FILENAME label)
-    string(REPLACE test_ ${label}_ name ${name})
-    add_test(NAME ${name} COMMAND ${python} ${path})
-    set_tests_properties(${name} PROPERTIES
-      LABELS ${label}
-      ENVIRONMENT COROSYNC_EXPORTER=$<TARGET_FILE:corosync-exporter>
-      SKIP_RETURN_CODE ${skipped}
-      TIMEOUT 900)
-  endforeach()
-  # These take longest, so they start first. Without this, ctest would know that only from its second run on.
-  set(cost 100)
-  foreach(name IN ITEMS package alerts_have_tests cluster_may_stop_options cluster_harm cluster_alerts alerts cluster_dashboards
-      web_status_page cluster_links cluster_totem cluster_outages cluster_kept cluster_quorum_options
-      alerts_inhibited_notices_faults cluster_may_stop cluster_fake_qdevice cluster_secured cluster_frozen
-      cluster_membership cluster_access cluster_qdevice cluster_configurations)
+# These take longest, so they start first. Without this, ctest would know that only from its second run on.
+function(start_first)
+  set(cost 1000)
+  foreach(name IN LISTS ARGV)
     set_tests_properties(${name} PROPERTIES COST ${cost})
     math(EXPR cost "${cost} - 1")
   endforeach()
-  # Each takes minutes: a cluster for each option of votequorum; hostile clients; syncs without end.
-  set_tests_properties(cluster_may_stop_options cluster_torture cluster_harm PROPERTIES
-    LABELS cluster_thorough TIMEOUT 1800)
+endfunction()
+start_first(package benchmarks_build alerts_have_tests alerts incidents alerts_of_quorum)
 
-  # tests/run chooses the faults of cluster_truth. These are new each time, and last for two minutes.
-  add_test(NAME cluster_truth_random
-    COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/test_truth.py --beside-builds)
-  add_test(NAME cluster_crowds COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/long_crowds.py)
-  set_tests_properties(cluster_truth_random cluster_crowds PROPERTIES
-    ENVIRONMENT COROSYNC_EXPORTER=$<TARGET_FILE:corosync-exporter>
-    SKIP_RETURN_CODE ${skipped}
-    TIMEOUT 1800)
-  set_tests_properties(cluster_truth_random PROPERTIES LABELS cluster_thorough)
-  set_tests_properties(cluster_crowds PROPERTIES LABELS long)
-  # It waits for the times of the model.
-  set_tests_properties(cluster_incident_model PROPERTIES LABELS cluster_thorough)
-  # These start corosync hundreds of times.
-  set_tests_properties(cluster_checks_at_start cluster_checks_in_splits PROPERTIES LABELS long TIMEOUT 1800)
-
-  # No other test runs beside these: the length of each quorum loss must be correct within 50 ms, and hundreds of
-  # slow clients use all of the CPU.
-  set_tests_properties(cluster_truth cluster_truth_random cluster_torture cluster_crowds PROPERTIES RUN_SERIAL TRUE)
-
-  add_test(NAME cluster_alerts_all
-    COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/long_alerts.py)
-  set_tests_properties(cluster_alerts_all PROPERTIES
-    LABELS long
-    ENVIRONMENT COROSYNC_EXPORTER=$<TARGET_FILE:corosync-exporter>
-    SKIP_RETURN_CODE ${skipped}
-    RESOURCE_LOCK stopwatch
-    TIMEOUT 5400)
-
-  # The same test for half an hour instead of two minutes.
-  add_test(NAME cluster_truth_long
-    COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/test_truth.py --duration 900 --beside-builds)
-  set_tests_properties(cluster_truth_long PROPERTIES
-    LABELS long
-    ENVIRONMENT COROSYNC_EXPORTER=$<TARGET_FILE:corosync-exporter>
-    SKIP_RETURN_CODE ${skipped}
-    RESOURCE_LOCK stopwatch
-    TIMEOUT 3600)
-
-  # Prometheus keeps its connections for an hour instead of a minute. Starts first, because tests that run alone
-  # wait for its end.
-  add_test(NAME cluster_kept_long COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/test_kept.py)
-  set_tests_properties(cluster_kept_long PROPERTIES
-    LABELS long
-    ENVIRONMENT "COROSYNC_EXPORTER=$<TARGET_FILE:corosync-exporter>;COROSYNC_EXPORTER_KEPT_SECONDS=3600"
-    SKIP_RETURN_CODE ${skipped}
-    COST 200
-    TIMEOUT 4500)
+# On a real cluster, ThreadSanitizer finds nothing that it does not find in the unit tests.
+if(NOT COROSYNC_EXPORTER_SANITIZE MATCHES thread)
+  add_subdirectory(cluster)
 endif()

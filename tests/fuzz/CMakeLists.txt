@@ -10,8 +10,6 @@ if(NOT CMAKE_CXX_COMPILER_ID MATCHES Clang)
 endif()
 
 add_custom_target(fuzzers) # and the code that they need
-# The other library with mutexes, because only clang checks its GUARDED_BY.
-add_dependencies(fuzzers exposition)
 
 function(add_fuzzer name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "LIBRARIES")

@@ -1,7 +1,7 @@
 # The record: its format, its files, and what page, JSON, metrics and report make of it.
 find_package(GTest REQUIRED)
 
-add_unit_tests(record_tests
+add_unit_tests(record_tests THREADS
   SOURCES
     boot_clock_test.cpp
     damage_test.cpp

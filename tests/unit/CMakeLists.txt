@@ -39,10 +39,17 @@ function(share_precompiled_headers target)
   endif()
 endfunction()
 
+# no_memory.cpp replaces operator new, so ThreadSanitizer must not. If clang links as for C, it only replaces malloc.
+if(COROSYNC_EXPORTER_SANITIZE MATCHES thread AND CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+  add_link_options(--driver-mode=gcc)
+  string(APPEND CMAKE_CXX_STANDARD_LIBRARIES " -lstdc++")
+endif()
+
 add_custom_target(unit_tests) # all of them
+add_custom_target(thread_tests) # those with THREADS: in the others, ThreadSanitizer can find nothing
 
 function(add_unit_tests name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "MEASURES_TIME;OPTIMISED" "" "SOURCES;LIBRARIES")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "OPTIMISED;THREADS" "" "SOURCES;LIBRARIES")
   add_executable(${name} ${arg_SOURCES})
   target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
   target_compile_definitions(${name} PRIVATE
@@ -56,12 +63,13 @@ function(add_unit_tests name)
   # One test for each executable: with a sanitizer, starting a process takes longer than most tests.
   add_test(NAME ${name} COMMAND ${name})
   set_tests_properties(${name} PROPERTIES LABELS unit TIMEOUT 1200)
-  if(arg_MEASURES_TIME) # so that fewer tests run beside it
-    set_tests_properties(${name} PROPERTIES PROCESSORS 3)
+  if(arg_THREADS)
+    add_dependencies(thread_tests ${name})
+    set_property(TEST ${name} APPEND PROPERTY LABELS threads)
   endif()
 endfunction()
 
-add_unit_tests(base_tests
+add_unit_tests(base_tests THREADS
   SOURCES
     gzip_test.cpp
     log_test.cpp
@@ -70,7 +78,7 @@ add_unit_tests(base_tests
     utf8_test.cpp
   LIBRARIES base)
 
-add_unit_tests(system_tests MEASURES_TIME
+add_unit_tests(system_tests THREADS
   SOURCES
     event_loop_test.cpp
     service_manager_test.cpp
@@ -117,7 +125,7 @@ add_unit_tests(kernel_tests
     kernel/sock_diag_test.cpp
   LIBRARIES kernel)
 
-add_unit_tests(watch_tests MEASURES_TIME
+add_unit_tests(watch_tests THREADS
   SOURCES
     attempts_test.cpp
     call_test.cpp
@@ -152,7 +160,7 @@ add_unit_tests(watch_tests MEASURES_TIME
   LIBRARIES watch fake_corosync print_model)
 
 # With the real libraries, which watch_tests replaces.
-add_unit_tests(libqb_tests MEASURES_TIME
+add_unit_tests(libqb_tests THREADS
   SOURCES libqb_test.cpp
   LIBRARIES project_options corosync_libraries)
 
@@ -171,7 +179,7 @@ add_test(NAME every_configuration_and_reload COMMAND nice $<TARGET_FILE:every_co
 set_tests_properties(every_configuration_and_reload PROPERTIES
   LABELS long ENVIRONMENT EVERY_CLUSTER=1 TIMEOUT 1800)
 
-add_unit_tests(exposition_tests
+add_unit_tests(exposition_tests THREADS
   SOURCES
     alert_facts_test.cpp
     families_test.cpp
@@ -184,6 +192,9 @@ add_unit_tests(exposition_tests
   LIBRARIES exposition page_text print_model)
 target_compile_definitions(exposition_tests PRIVATE
   METRICS_DOCUMENT="${PROJECT_SOURCE_DIR}/docs/metrics.md")
+if(COROSYNC_EXPORTER_SANITIZE MATCHES thread) # these have one thread, and would take most of the time
+  set_tests_properties(exposition_tests PROPERTIES ENVIRONMENT GTEST_FILTER=-TableTest.*:RandomPagesTest.*)
+endif()
 
 add_unit_tests(status_tests
   SOURCES
@@ -195,7 +206,7 @@ add_unit_tests(status_tests
     words_test.cpp
   LIBRARIES status print_model)
 
-add_unit_tests(web_tests MEASURES_TIME
+add_unit_tests(web_tests THREADS
   SOURCES
     access_test.cpp
     answers_test.cpp
@@ -223,7 +234,7 @@ if(COROSYNC_EXPORTER_HAS_TLS)
   endif()
 endif()
 
-add_unit_tests(program_tests MEASURES_TIME
+add_unit_tests(program_tests THREADS
   SOURCES
     endpoints_test.cpp
     options_test.cpp
