@@ -72,8 +72,9 @@ class TrafficReading {
     if (total == sum_of(way.bytes)) {
       return;
     }
-    packets(Traffic::pmtu);
+    // In this order, a probe between the two is missing in the bytes, which the next total shows.
     bytes(Traffic::pmtu);
+    packets(Traffic::pmtu);
     if (total != sum_of(way.bytes)) {
       bytes(Traffic::data);
       if (size) {

@@ -111,6 +111,27 @@ TEST_F(LinkTrafficTest, EachReadingEqualsAWholeOneWhateverHappens) {
   }
 }
 
+TEST_F(LinkTrafficTest, APacketThatComesDuringAReadingIsInTheNextOne) {
+  for (const char* const direction : {"rx", "tx"}) {
+    for (const char* const kind : {"data", "ping", "pong", "pmtu"}) {
+      for (int position = 0; position < 24; ++position) {
+        count_calm();
+        count(direction, "pmtu", 1400);
+        int call = 0;
+        const auto crossed = [&](const std::string& key) {
+          if (call++ == position) {
+            count(direction, kind, ping_bytes);
+          }
+          return keys[key];
+        };
+        static_cast<void>(traffic.refresh(crossed, now));
+        ASSERT_EQ(refreshed(traffic), read_whole())
+            << direction << " " << kind << " before call " << position;
+      }
+    }
+  }
+}
+
 class TotemCountersTest : public ::testing::Test {
  protected:
   TotemCountersTest() {
