@@ -9,6 +9,7 @@ from certificates import Authority
 from exporter import TRY_SECONDS, Exporter
 from flood import DAWDLERS, HALF_A_HANDSHAKE, Flood
 from namespaces import Client
+from stalls import Stopwatch
 
 CROWDS = ((24, 8), (200, 1))  # addresses, and connections of each; the exporter accepts 8
 PAUSE = 0.05
@@ -43,7 +44,7 @@ def measure(quick):
 def _beside(cluster, flags, tls, how, crowd, seconds):
     count, each = crowd
     server = Exporter(cluster, bench.NODE, *flags, port=10056, binary=bench.BUILD / 'tests' /
-                      'cluster' / 'large_page', stderr=cluster.directory.parent / 'exporter.log',
+                      'harness' / 'large_page', stderr=cluster.directory.parent / 'exporter.log',
                       client=Client(source='127.0.0.2', tls=tls))
     try:
         server.wait_until_serving()
@@ -54,7 +55,10 @@ def _beside(cluster, flags, tls, how, crowd, seconds):
             end = time.monotonic() + seconds
             while time.monotonic() < end:
                 try:
-                    times.append(server.scrape(timeout=TRY_SECONDS)[1])
+                    watch = Stopwatch()
+                    answer = server.get('/metrics', timeout=TRY_SECONDS)
+                    times.append(watch.seconds())
+                    assert answer.status == 200, answer.body
                 except OSError:
                     failures += 1
                 time.sleep(PAUSE)

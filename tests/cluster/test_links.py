@@ -73,7 +73,10 @@ class LinksTest(health.HealthCase):
         self.assertEqual(page.total('corosync_node_leaves_total'), 0)
 
     def test_without_flags_no_counter_that_moves_is_older_than_20_s(self):
-        exporter = self.start_connected_exporter(1)
+        # The exporter leaves a link out if the answers are slow, so other tests must delay neither side.
+        self.addCleanup(self.lab.run, 1, 'chrt', '--all-tasks', '--other', '--pid', 0, self.lab.pid(1))
+        self.assertIsNotNone(self.lab.run(1, 'chrt', '--all-tasks', '--rr', '--pid', 2, self.lab.pid(1)))
+        exporter = self.start_connected_exporter(1, run_as=('chrt', '--rr', 1))
         samples = []  # (time, corosync's counters)
         for _ in every(1, 2 * OLDEST_SECONDS):
             counters = health.counters(self.lab, 1)
