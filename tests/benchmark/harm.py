@@ -115,7 +115,7 @@ class SilentDevice(Condition):
     def _vote(self):
         def is_accepted():
             status = self.cluster.status(1)
-            return status and self._tell('vote', f'{status.ring_leader}.{status.ring_sequence:x}') == 'ok'
+            return self._tell('vote', f'{status.ring_leader}.{status.ring_sequence:x}') == 'ok'
         wait_until(is_accepted, 30, "votequorum accepts the device's vote")
 
     def _tell(self, *words):

@@ -165,7 +165,7 @@ class WithoutNodeIdsTest(case.ClusterCase):
                           for node in self.lab.nodes})
 
     def own_id(self):
-        return wait_until(lambda: self.lab.status(1), case.NOTICE_SECONDS, 'corosync answers').node
+        return self.lab.status(1).node
 
 
 if __name__ == '__main__':

@@ -17,7 +17,7 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 import case
 import lone_corosync
 import qdevice
-from lab import Status, corosync_conf
+from lab import corosync_conf
 from waiting import wait_until
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -40,7 +40,9 @@ class Sample(case.ClusterCase):
     def test_corosync_and_the_findings_are_as_on_the_model(self):
         for node in self.lab.nodes:
             self.lab.stop(node)
-        exporter = self.start_exporter(1, '--corosync.poll-interval=200ms', '--config.ignore-check=single_link')
+        # The model has neither links nor a file to compare.
+        exporter = self.start_exporter(1, '--corosync.poll-interval=200ms', '--config.ignore-check=single_link',
+                                       '--config.ignore-check=restart_changes')
         trials = [json.loads(line) for line in SAMPLE.read_text().splitlines()]
         self.assertGreater(len(trials), 20)
         for trial in trials:
@@ -89,7 +91,7 @@ class Sample(case.ClusterCase):
         """Waits until these nodes see only each other, and agree. Returns the status of the first."""
         def status():
             all_said = [self.lab.status(node) for node in side]
-            agree = all(isinstance(said, Status) and (said.members, said.ring, said.quorate) ==
+            agree = all((said.members, said.ring, said.quorate) ==
                         (len(side), all_said[0].ring, all_said[0].quorate) for said in all_said)
             return agree and all_said[0]
         return wait_until(status, case.RETURN_SECONDS, f'the nodes {list(side)} have a ring', pause=0.25)

@@ -21,9 +21,9 @@ class HazardCase(MaintenanceCase):
     def assert_quorum_ends(self, nodes):
         """Nodes that cannot agree on a ring keep their old verdict, and corosync-quorumtool may get no answer."""
         def has_working_quorum(node):
-            status = self.lab.status(node)
+            status = self.lab.find_status(node)
             return status and status.quorate and {member for member, _ in status.votes} <= set(nodes)
-        wait_until(lambda: any((status := self.lab.status(node)) and not status.quorate for node in nodes),
+        wait_until(lambda: any((status := self.lab.find_status(node)) and not status.quorate for node in nodes),
                    DECIDE_SECONDS, 'a remaining node loses its quorum')
         self.assertFalse(all(map(has_working_quorum, nodes)))
 

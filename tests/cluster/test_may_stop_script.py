@@ -92,7 +92,8 @@ class ServiceFlagsTest(MaintenanceCase):
         (defaults / 'prometheus-corosync-exporter').write_text(
             '# ARGS="--web.listen-address=:1"\nARGS="--log.level=info \\\n'
             f' --web.listen-address=127.0.0.1:1 --web.listen-address {address_of(1)}:9999"\n')
-        mounted = ('unshare', '--mount', 'sh', '-c', f'mount --bind {defaults} /etc/default && exec "$@"', '-')
+        mounted = ('unshare', '--mount', '--propagation', 'unchanged',  # a node's mounts are private already
+                   'sh', '-c', f'mount --bind {defaults} /etc/default && exec "$@"', '-')
         self.assertEqual(self.wait_for_script(1, ['--strict', '--local'], 0, mounted),
                          ''.join(f'http://{address_of(node)}:9999: {YES}\n' for node in self.lab.nodes))
 

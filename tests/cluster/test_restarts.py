@@ -122,7 +122,7 @@ class RestartsTest(MaintenanceCase):
         self.lab.stop(NODE)
         self.lab.start(NODE)
         for node in self.lab.nodes:
-            wait_until(lambda: (status := self.lab.status(node)) and status.quorate and status.members == 3,
+            wait_until(lambda: (status := self.lab.status(node)).quorate and status.members == 3,
                        lab.SETTLE_SECONDS, f'node {node} sees all nodes again', pause=0.25)
 
     def try_out(self, conf):

@@ -91,7 +91,9 @@ class StuckSyncTest(SettlementCase):
         self.assertEqual(self.may_stop(1).returncode, 0)
 
         self.lab.block(2, least_bytes=lab.SYNC_BYTES)
-        self.lab.start(3)
+        since = self.lab.log_ends()
+        self.lab.start(3, wait=False)
+        self.lab.wait_for_log([1], 'Members joined: 3', since)
         for node in (1, 2):
             self.wait_until_in_doubt(node)
         self.assertEqual(self.exporters[1].page().value('corosync_members'), 2)

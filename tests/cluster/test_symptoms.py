@@ -158,7 +158,7 @@ class StuckSyncTest(SymptomsCase):
         # The token and the messages that form a ring are shorter, the first message of the sync is longer.
         self.lab.run(2, 'iptables', '-A', 'INPUT', '-i', 'link0', '-m', 'length', '--length', '400:', '-j', 'DROP')
         since = self.lab.log_ends()
-        self.lab.start(3)
+        self.lab.start(3, wait=False)
         self.lab.wait_for_log([1], 'Members joined: 3', since)
         try:
             self.wait_for_event(exporter, 'sync_stuck', 'its sync does not end', case.READ_SECONDS)

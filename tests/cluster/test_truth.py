@@ -173,8 +173,8 @@ class TruthCase(case.ClusterCase):
         *others, last = self.lab.nodes
         time.sleep(LATE_SECONDS)
         self.faults.stop(last)
-        wait_until(lambda: all((status := self.lab.status(node)) and status.members == len(others)
-                               for node in others), CONNECT_SECONDS, f'node {last} has left')
+        wait_until(lambda: all(self.lab.status(node).members == len(others) for node in others),
+                   CONNECT_SECONDS, f'node {last} has left')
 
     def _judge_all(self):
         until = time.time()

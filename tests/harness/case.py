@@ -296,7 +296,7 @@ def votequorum_families(cluster, node):
     """The same, and the families about votequorum, from corosync-quorumtool."""
     status = cluster.status(node)
     cmap = cluster.cmap(node)
-    if not status or not cmap:
+    if not cmap:
         raise AssertionError(f"node {node}'s corosync does not answer")
     names = lab.node_names(cmap)
     device = device_families(status, cmap)

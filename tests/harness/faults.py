@@ -238,8 +238,7 @@ def _begin_without_node_4(cluster):
     for node in (1, 2, 3):
         (cluster.lab.etc(node) / 'corosync.conf').write_text(conf)
         cluster.lab.start(node)
-    wait_until(lambda: (status := cluster.lab.status(1)) and status.members == 3, 30,
-               'three nodes are one cluster')
+    wait_until(lambda: cluster.lab.status(1).members == 3, 30, 'three nodes are one cluster')
 
 
 def _add_node_4(cluster):
@@ -273,7 +272,7 @@ def _restart_3_while_2_gets_no_long_packets(cluster):
     cluster.lab.stop(3)
     # The token and the messages that form a ring are shorter, the first message of the sync is longer.
     cluster.lab.run(2, 'iptables', '-A', 'INPUT', '-i', 'link0', '-m', 'length', '--length', '400:', '-j', 'DROP')
-    cluster.lab.start(3)
+    cluster.lab.start(3, wait=False)
 
 
 def _deafen_1_and_3(cluster):

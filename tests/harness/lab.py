@@ -86,14 +86,15 @@ class Lab:
 
     # --- faults ---
 
-    def start(self, node):
+    def start(self, node, wait=True):
+        """Corosync refuses clients until its first sync has ended."""
         since = self.log_ends()
         self._lab('start', node)
         self._off.discard(node)
-        if self._waits:
+        if self._waits and wait:
             pid = (self.directory / f'node{node}' / 'corosync.pid').read_text().strip()
-            wait_until(lambda: self.logged(node, NEW_RING, since) or not os.path.exists(f'/proc/{pid}'), SETTLE_SECONDS,
-                       f"node {node}'s corosync forms its first ring, or ends")
+            wait_until(lambda: self.logged(node, SYNCED, since) or not os.path.exists(f'/proc/{pid}'), SETTLE_SECONDS,
+                       f"node {node}'s corosync completes its first sync, or ends")
 
     def stop(self, node, wait=True):
         self._lab('stop', node)
@@ -249,7 +250,7 @@ class Lab:
     def _is_whole(self, node):
         if self._conf.get('provider', True):
             status = self.status(node)
-            if not (status and status.quorate and status.members == len(self.nodes)):
+            if not (status.quorate and status.members == len(self.nodes)):
                 return False
         elif members(self.cmap(node)) != set(self.nodes):
             return False
@@ -362,7 +363,13 @@ class Lab:
                                                                            re.MULTILINE)}
 
     def status(self, node):
-        """The output of corosync-quorumtool, or None if corosync does not answer."""
+        """The output of corosync-quorumtool. Without an answer, a test fails, and wait_until() asks again."""
+        if status := self.find_status(node):
+            return status
+        raise AssertionError(f"node {node}'s corosync does not answer")
+
+    def find_status(self, node):
+        """The same, or None if corosync does not answer."""
         # Its exit status reports quorum, so only the output shows whether corosync answered.
         done = run(self.command(node, 'corosync-quorumtool', '-s', '-i'))
         return Status.of(done.stdout) if 'Flags:' in done.stdout else None

@@ -27,7 +27,7 @@ def started(lab, node, conf, host_name=None):
     process = subprocess.Popen(lab.command(node, *(named if host_name else ()), 'corosync', '-f'),
                                stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     try:
-        yield wait_until(lambda: process.poll() or lab.status(node), START_SECONDS,
+        yield wait_until(lambda: process.poll() or lab.find_status(node), START_SECONDS,
                          'corosync answers or ends', pause=0.05)
     finally:
         process.kill()

@@ -74,8 +74,7 @@ class Qdevice:
 
     def casting(self):
         """The nodes whose device votes, according to node 1."""
-        status = self._lab.status(1)
-        return {node for node, said in status.device if 'V' in said} if status else set()
+        return {node for node, said in self._lab.status(1).device if 'V' in said}
 
     def _start(self, name, command):
         """Starts a daemon if it does not run."""
