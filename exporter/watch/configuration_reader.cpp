@@ -145,12 +145,9 @@ std::optional<std::uint32_t> link_count(const Keys& keys, bool is_one_at_most) {
   return links > 0 ? std::optional{is_one_at_most ? 1 : links} : std::nullopt;
 }
 
-config::Observed observed_with(const Witnesses& witnesses, const QuorumOptions& options,
+config::Observed observed_with(const Observe& observe, const QuorumOptions& options,
                                const ListedNode* self) {
-  config::Observed observed = witnesses.observe ? witnesses.observe() : config::Observed{};
-  if (witnesses.votes != nullptr) {
-    observed.votes = *witnesses.votes;
-  }
+  config::Observed observed = observe ? observe() : config::Observed{};
   observed.is_tie_breaker_due = starts_with_tie_breaker(options);
   for (const ListedLink& link : self != nullptr ? self->links : std::vector<ListedLink>{}) {
     observed.own_addresses[link.number] = link.resolved.empty() ? link.configured : link.resolved;
@@ -246,7 +243,7 @@ Keys ConfigurationReader::read_keys() {
   }
 }
 
-ConfigurationReader::Known ConfigurationReader::read(const Witnesses& witnesses) {
+ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
   const config::Dialect dialect = dialect_of(generation_);
   const Keys loaded = read_keys();
   const auto status = cmap_.text_of_any("config.reload_status");
@@ -280,7 +277,7 @@ ConfigurationReader::Known ConfigurationReader::read(const Witnesses& witnesses)
     in_force = after_loading(std::move(in_force), loaded);
   }
   if (was_reloaded) {
-    in_force = corrected(std::move(in_force), observed_with(witnesses, options, self));
+    in_force = corrected(std::move(in_force), observed_with(observe, options, self));
   }
   const auto value = [&](const std::string& key) {
     return value_of(in_force.keys, key, dialect).value_or("");
@@ -328,14 +325,14 @@ ConfigurationReader::Known ConfigurationReader::read(const Witnesses& witnesses)
 }
 
 ConfigurationRead ConfigurationReader::cluster(const std::vector<NodeId>& nodes,
-                                               const Witnesses& witnesses) {
+                                               const Observe& observe) {
   if (generation_ < Generation::v3_1) {
     follow_old_reloads();
   }
   // The configuration may change between two calls. Then all is read again, so that no node gets
   // the name of another one.
   for (forget_changed(); !known_; forget_changed()) {
-    known_ = read(witnesses);
+    known_ = read(observe);
   }
   in_force_ = known_->in_force;
   ConfigurationRead reading = known_->cluster;

@@ -22,11 +22,9 @@
 
 namespace corosync_exporter::watch {
 
-// What others know. Null and empty values are unknown.
-struct Witnesses {
-  const model::Votes* votes = nullptr;
-  std::function<config::Observed()> observe{};  // called only after a reload
-};
+// Asks others what is in force. It is called only after a reload, and again if another one crosses
+// the reading. So it must not answer from memory.
+using Observe = std::function<config::Observed()>;
 
 class ConfigurationReader {
  public:
@@ -38,7 +36,7 @@ class ConfigurationReader {
 
   // `nodes`: those that need a name, even if they are not configured.
   [[nodiscard]] model::ConfigurationRead cluster(const std::vector<model::NodeId>& nodes,
-                                                 const Witnesses& witnesses = {});
+                                                 const Observe& observe = {});
 
   // These four are as of the last cluster().
   // Empty if corosync had rejected a reload before the first reading.
@@ -72,7 +70,7 @@ class ConfigurationReader {
     model::Shared<config::InForce> in_force{};
   };
 
-  [[nodiscard]] Known read(const Witnesses& witnesses);
+  [[nodiscard]] Known read(const Observe& observe);
   [[nodiscard]] config::Keys read_keys();
   [[nodiscard]] std::optional<std::uint64_t> runtime(const std::string& key);
   void forget_changed();

@@ -217,9 +217,8 @@ void Readings::read_cmap(const Request& request, const Report& report) {
   const bool may_have_links =
       groups_.links && has_node_status(generation_) && !refuses_node_status_;
   has_links_ = has_links_ && may_have_links;  // even if the next call fails
-  ConfigurationRead reading = configuration.cluster(
-      request.nodes,
-      {.votes = votes_ ? &*votes_ : nullptr, .observe = [this] { return observe(); }});
+  ConfigurationRead reading =
+      configuration.cluster(request.nodes, [&] { return observe(request); });
   in_force_ = configuration.in_force();
   has_links_ = may_have_links && reading.info.transport == "knet";
   if (reading.device) {
@@ -240,8 +239,25 @@ void Readings::read_cmap(const Request& request, const Report& report) {
   report(reading);
 }
 
-config::Observed Readings::observe() {
-  config::Observed observed;
+// A reload may have come since read_votequorum(). This is a part of cmap's reading, so attempt()
+// gives up only cmap's connections.
+void Readings::read_votes_again(const Request& request) {
+  try {
+    votes_ = connected(votequorum_).votes(request.voters).votes;
+  } catch (const CancelledError&) {
+    give_up(Source::votequorum, Drain::EndedBy::us);
+    throw;
+  } catch (const CorosyncError&) {
+    give_up(Source::votequorum);
+    throw;
+  }
+}
+
+config::Observed Readings::observe(const Request& request) {
+  if (votes_) {
+    read_votes_again(request);
+  }
+  config::Observed observed{.votes = votes_};
   if (StatisticsReader::can_read(generation_)) {
     observed.is_knet = statistics().runs_knet();
   }

@@ -98,7 +98,8 @@ class Readings {
   [[nodiscard]] Attempts& attempts(model::Source source);
   void read_votequorum(const Request& request, const Report& report);
   void read_cmap(const Request& request, const Report& report);
-  [[nodiscard]] config::Observed observe();
+  [[nodiscard]] config::Observed observe(const Request& request);
+  void read_votes_again(const Request& request);
   void compare_file(const Request& request, const Report& report);
   void locate(model::DeviceConfiguration& device);
   void read_cfg(SteadyTime now, bool urgent, const Report& report);

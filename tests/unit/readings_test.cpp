@@ -123,6 +123,67 @@ TEST_F(ReadingsTest, ANodeThatKnetDoesNotKnowIsAskedForAtMostOnceAMinute) {
   EXPECT_TRUE(all<ReachabilityRead>(read()).at(0).nodes.contains(id(2)));
 }
 
+// After a reload that the exporter has not seen, only votequorum's flags show what is in force.
+class CrossedReadingTest : public ReadingsTest {
+ protected:
+  static void reload(bool two_node) {
+    fake_corosync::change([&](Cluster& cluster) {
+      cluster.cmap["config.reload_status"] = std::int32_t{CS_OK};
+      cluster.cmap["quorum.two_node"] = static_cast<std::uint8_t>(two_node);
+      cluster.infos.at(1).flags =
+          two_node ? VOTEQUORUM_INFO_TWONODE | VOTEQUORUM_INFO_WAIT_FOR_ALL : 0;
+    });
+  }
+  // `happen` comes between the votes and the keys.
+  std::vector<Event> read_while(const std::function<void()>& happen) {
+    std::vector<Event> events;
+    readings_.read(everything(), now_, [&](Event event) {
+      if (std::holds_alternative<NewestRingRead>(event)) {
+        happen();
+      }
+      events.push_back(std::move(event));
+    });
+    return events;
+  }
+  void expect_checksum_of_a_new_exporter(const std::vector<Event>& events) {
+    Readings other{calls_, drain_, Groups{}, Timing{}};
+    EXPECT_EQ(all<TotemRead>(events).at(0).totem.settings.checksum,
+              all<TotemRead>(read(other, everything())).at(0).totem.settings.checksum.value());
+  }
+};
+
+TEST_F(CrossedReadingTest, OldFlagsDoNotMeetNewKeys) {
+  reload(false);
+  read();
+  for (const bool two_node : {true, false}) {
+    expect_checksum_of_a_new_exporter(read_while([&] { reload(two_node); }));
+  }
+}
+
+TEST_F(CrossedReadingTest, NewConnectionsGetTheFlagsDuringFlowControl) {
+  reload(false);
+  expect_checksum_of_a_new_exporter(read_while([] {
+    reload(true);
+    fake_corosync::control_flow();
+  }));
+}
+
+TEST_F(CrossedReadingTest, ACancelledCallForTheFlagsOnlyPostponesTheKeys) {
+  constexpr const char* call = "votequorum_getinfo";
+  reload(true);
+  const std::jthread other{[&] {
+    EXPECT_TRUE(fake_corosync::wait_until_hanging(call));
+    calls_.cancel_any();
+  }};
+  const auto events = read_while([&] { fake_corosync::hang(call); });
+  EXPECT_FALSE(has<ConfigurationRead>(events));
+  EXPECT_FALSE(has<ReadingFailed>(events));
+  EXPECT_FALSE(drain_.expects_exit());
+  fake_corosync::release(call);
+  now_ += Timing{}.poll_interval;
+  EXPECT_EQ(sources_read(read()).size(), 3U);
+}
+
 TEST_F(ReadingsTest, KeepsItsConnections) {
   read();
   read();
