@@ -163,7 +163,7 @@ class Reloads(case.ClusterCase):
 
     def assert_finds(self, exporter, expected):
         """The JSON and the page must agree."""
-        wait_until(lambda: findings(exporter.page()) == expected, case.NOTICE_SECONDS, f'it finds {expected}')
+        wait_until(lambda: findings(exporter.page()) == expected, case.READ_SECONDS, f'it finds {expected}')
         listed = exporter.status()['configuration']['findings']
         self.assertEqual({finding['check']: finding['severity'] for finding in listed}, expected)
         page = exporter.get('/').body
@@ -199,11 +199,11 @@ class Reloads(case.ClusterCase):
         file.write_text(conf(3, links=1, totem={'join': 500, 'consensus': 400}))
         self.lab.run(1, 'corosync-cfgtool', '-R')
         self.assertNotIn('nodelist.node.0.ring1_addr', self.lab.cmap(1))
-        wait_until(lambda: not exporter.status()['configuration']['complete'], case.NOTICE_SECONDS, 'it has noticed')
+        wait_until(lambda: not exporter.status()['configuration']['complete'], case.READ_SECONDS, 'it has noticed')
         # Both are about the file. There is no single_link.
         self.assert_finds(exporter, {'will_not_start': 'warning', 'restart_changes': 'warning'})
         self.lab.reload(self.lab.conf())
-        wait_until(lambda: exporter.status()['configuration']['complete'], case.NOTICE_SECONDS, 'it checks again')
+        wait_until(lambda: exporter.status()['configuration']['complete'], case.READ_SECONDS, 'it checks again')
 
 
 class UntilRestart(case.ClusterCase):

@@ -39,7 +39,7 @@ class ClockTest(case.ClusterCase):
                 # The page must be correct at once, even though the loop may notice the step only at a poll.
                 self.assert_status_shows(exporter, clock, lost_at)
                 wait_until(lambda: self.steps(exporter) == steps,
-                           case.POLL_SECONDS + case.AGREE_SECONDS, f'the timeline has: {summary}')
+                           case.NOTICE_SECONDS, f'the timeline has: {summary}')
                 self.assert_shows(exporter, clock, lost_at)
         self.assertEqual(self.steps(exporter), steps, 'the timeline has each step once')
 

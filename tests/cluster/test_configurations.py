@@ -105,12 +105,12 @@ class ReloadTest(case.ClusterCase):
         node_9 = node_2.replace('node2', 'node9').replace('nodeid: 2', 'nodeid: 9').replace(
             '10.77.0.2', '10.77.0.9')
         self.lab.reload(conf.replace('nodelist {\n', 'nodelist {\n' + node_9))
-        page = self.assert_agrees(exporter, case.POLL_SECONDS + case.AGREE_SECONDS)
+        page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_node_member', node_id='9', node='node9'), 0)
         self.assertEqual(page.value('corosync_votequorum_expected_votes'), 3)
 
         self.lab.reload(conf)
-        page = self.assert_agrees(exporter, case.POLL_SECONDS + case.AGREE_SECONDS)
+        page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_votequorum_expected_votes'), 2)
 
     def test_a_node_that_left_and_was_removed_is_not_shown_as_missing(self):
@@ -123,7 +123,7 @@ class ReloadTest(case.ClusterCase):
         conf = self.lab.conf()
         node_2 = lab.entry_of(2, conf)
         self.lab.reload(conf.replace(node_2, ''))
-        page = self.assert_agrees(exporter, case.POLL_SECONDS + case.AGREE_SECONDS)
+        page = self.assert_agrees(exporter)
         self.assertEqual({dict(key)['node_id'] for key in page.series('corosync_node_member')}, {'1'})
 
 
@@ -141,7 +141,7 @@ class ShrunkTest(case.ClusterCase):
         for node in 3, 4:
             conf = conf.replace(lab.entry_of(node, conf), '')
         self.lab.reload(conf)
-        self.assert_agrees(before, case.POLL_SECONDS + case.AGREE_SECONDS)
+        self.assert_agrees(before)
         self.assertIn('node3 and node4 were removed from the configuration',
                       [change['summary'] for change in before.status()['changes']])
 

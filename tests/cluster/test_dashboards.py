@@ -191,7 +191,7 @@ class DashboardsCase(case.ClusterCase):
     def _expect_may_stop(self, answers):
         wait_until(lambda: {labels['node']: value for labels, value
                             in self._now('Nodes that may stop', 'A', cluster='lab')} == answers,
-                   case.POLL_SECONDS + SCRAPED_SECONDS, f'the panel shows {answers}', pause=0.5)
+                   case.READ_SECONDS + SCRAPED_SECONDS, f'the panel shows {answers}', pause=0.5)
 
     def _expect(self, missing, verdict, spare, state, seconds=0):
         """Waits until the first panels show these values, for both clusters and for each of them.
@@ -260,7 +260,7 @@ class DashboardsTest(DashboardsCase):
         wait_until(lambda: self._now('Connections and errors', 'C'),
                    case.POLL_SECONDS + case.NOTICE_SECONDS, 'the panel shows a cancelled call')
         self.lab.thaw(2)
-        wait_until(lambda: self._now('Scheduling pauses', 'A'), case.NOTICE_SECONDS,
+        wait_until(lambda: self._now('Scheduling pauses', 'A'), case.READ_SECONDS,
                    'the panel shows the pause')
 
         self.assertEqual(self._fleet('H'), {}, 'no machine was reset')
@@ -275,7 +275,7 @@ class DashboardsTest(DashboardsCase):
             self.assertTrue(self.start < milliseconds / 1000 < reset)
         self._expect(missing=set(), verdict=1, spare=1, state='Check', seconds=lab.SETTLE_SECONDS)
         # The token timeout is too long for that watchdog.
-        wait_until(lambda: self._fleet('I') == dict.fromkeys(CLUSTERS, 1), case.POLL_SECONDS + SCRAPED_SECONDS,
+        wait_until(lambda: self._fleet('I') == dict.fromkeys(CLUSTERS, 1), case.READ_SECONDS + SCRAPED_SECONDS,
                    'the table counts the warning')
         self.assertEqual(self._now('Findings', 'A', cluster='lab'),
                          [({'cluster': 'lab', 'check': 'slower_than_watchdog'}, 1)])

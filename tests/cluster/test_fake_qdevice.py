@@ -33,23 +33,23 @@ class FakeQdeviceTest(case.ClusterCase):
 
         device('vote', self.lab.status(1).ring)
         for exporter in (own, others):
-            page = self._agreeing_after_a_silent_change(exporter)
+            page = self.assert_agrees(exporter)
             self.assertEqual(page.value('corosync_qdevice_registered', node_id='1'), 1)
             self.assertEqual(page.value('corosync_qdevice_alive', node_id='1'), 1)
             self.assertEqual(page.value('corosync_qdevice_casting_vote', node_id='1'), 1)
             self.assertEqual(page.value('corosync_qdevice_registered', node_id='2'), 0)
-        page = self._agreeing_after_a_silent_change(own)
+        page = self.assert_agrees(own)
         self.assertEqual(page.value('corosync_qdevice_votes'), 1)
         self.assertEqual(page.value('corosync_votequorum_margin_votes'), 1)
 
         device('abstain', self.lab.status(1).ring)
-        page = self._agreeing_after_a_silent_change(own)
+        page = self.assert_agrees(own)
         self.assertEqual(page.value('corosync_qdevice_alive', node_id='1'), 1)
         self.assertEqual(page.value('corosync_qdevice_casting_vote', node_id='1'), 0)
         self.assertEqual(page.value('corosync_votequorum_margin_votes'), 0)
 
         device('leave')
-        page = self._agreeing_after_a_silent_change(own)
+        page = self.assert_agrees(own)
         self.assertEqual(page.value('corosync_qdevice_registered', node_id='1'), 0)
 
     # While a request has to wait for the device, corosync's main loop spins at realtime priority. So the
@@ -58,7 +58,7 @@ class FakeQdeviceTest(case.ClusterCase):
         exporter = self.start_connected_exporter(1)
         device = self._start_device(1)
         device('vote', self.lab.status(1).ring)
-        self._agreeing_after_a_silent_change(exporter)
+        self.assert_agrees(exporter)
         device('silent')
         position = self.lab.log_end(1)
 
@@ -85,9 +85,6 @@ class FakeQdeviceTest(case.ClusterCase):
         exporter.wait_for_log(r'the sync of the new membership was slow" seconds=\d\d\.')
         self.assert_changes_are_as_logged(page, 1, position)
         device('leave')
-
-    def _agreeing_after_a_silent_change(self, exporter):
-        return self.assert_agrees(exporter, case.POLL_SECONDS + case.AGREE_SECONDS)
 
     def _start_device(self, node):
         """Starts the device. Returns a function that sends commands to it."""

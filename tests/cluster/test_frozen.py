@@ -122,7 +122,8 @@ class FrozenCorosyncTest(case.ClusterCase):
         self.assertLess(silence, latest + case.POLL_SECONDS + 1 + self.stalls.seconds())
 
     def _recovers(self, exporter, before, position, members):
-        self.assert_agrees(exporter, RECOVER_SECONDS)
+        exporter.wait_for('corosync_up', 1, RECOVER_SECONDS)
+        self.assert_agrees(exporter)
         # A thawed corosync first continues with its old state, and notices later what it missed.
         wait_until(lambda: lab.announcements(self.lab.log(exporter.node, position)),
                    case.NOTICE_SECONDS, 'corosync announces what it missed')

@@ -32,7 +32,7 @@ class FileCase(MaintenanceCase):
         file.write_text(text)
 
     def finding(self, exporter, check):
-        return wait_until(lambda: findings(exporter).get(check), case.NOTICE_SECONDS, f'there is {check}')
+        return wait_until(lambda: findings(exporter).get(check), case.READ_SECONDS, f'there is {check}')
 
     def wait_for_none(self, exporter):
         def has_none():
@@ -40,7 +40,7 @@ class FileCase(MaintenanceCase):
             self.assertEqual(findings(exporter).keys() & {'restart_changes', 'will_not_start'}, set(),
                              findings(exporter))
             return True
-        wait_until(has_none, case.NOTICE_SECONDS, 'the file is what is in force')
+        wait_until(has_none, case.READ_SECONDS, 'the file is what is in force')
 
 
 class UdpuTest(FileCase):
@@ -111,7 +111,7 @@ class FileTest(FileCase):
             late = self.start_exporter(1)
             late.wait_until_ready()
             self.wait_for_none(late)
-            wait_until(lambda: late.page().value(CHECKSUM) == exporter.page().value(CHECKSUM), case.NOTICE_SECONDS,
+            wait_until(lambda: late.page().value(CHECKSUM) == exporter.page().value(CHECKSUM), case.READ_SECONDS,
                        'both have the same checksum')
             late.stop()
 
@@ -128,7 +128,7 @@ class FileTest(FileCase):
     def test_a_file_that_cannot_be_read_is_no_finding(self):
         for flag, words in (('', 'corosync.conf was not compared'), ('/none', '/none was not compared')):
             exporter = self.start_connected_exporter(1, f'--corosync.config-file={flag}')
-            wait_until(lambda: words in exporter.get('/').body, case.NOTICE_SECONDS, 'the page says so')
+            wait_until(lambda: words in exporter.get('/').body, case.READ_SECONDS, 'the page says so')
             self.assertEqual(findings(exporter).keys(), {'single_link'})
 
 

@@ -84,7 +84,7 @@ class NotesTest(case.ClusterCase):
         exporter = self.start_connected_exporter(1)
 
         def wait_until_connected(node, link, value):
-            exporter.wait_for('corosync_link_connected', value, case.NOTICE_SECONDS, node_id=str(node),
+            exporter.wait_for('corosync_link_connected', value, case.READ_SECONDS, node_id=str(node),
                               link=str(link))
 
         self.lab.stop(3)

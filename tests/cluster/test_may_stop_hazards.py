@@ -31,7 +31,7 @@ class HazardCase(MaintenanceCase):
         def is_noted():
             notes = self.wait_for_answer(asked, about, True, 'votes').get('notes', [])
             return any('the node may not come back' in note and words in note for note in notes)
-        wait_until(is_noted, case.NOTICE_SECONDS, f'node {asked} notes "{words}"')
+        wait_until(is_noted, case.READ_SECONDS, f'node {asked} notes "{words}"')
         self.assertIn(words, self.wait_for_script(about, ['--local', '--strict'], 3))
 
     def assert_does_not_come_back(self, node, complaint):
@@ -93,7 +93,7 @@ class OldVersionTest(HazardCase):
     def test_a_node_with_a_lower_config_version_does_not_come_back(self):
         self.lab.reload(self.lab.conf(totem={'config_version': 2}), others={2: self.lab.conf()})
         self.wait_for_note(1, 2, 'config_version is lower on node2')
-        wait_until(lambda: 'notes' not in self.wait_for_answer(1, 3, True, 'votes'), case.NOTICE_SECONDS,
+        wait_until(lambda: 'notes' not in self.wait_for_answer(1, 3, True, 'votes'), case.READ_SECONDS,
                    'there is no note about node 3')
         self.assert_does_not_come_back(2, 'is different than my config version')
         self.exporters[1].wait_for('corosync_node_config_outdated', 1, node_id='2')
@@ -123,7 +123,7 @@ class ThreeNodesTest(HazardCase):
         self.lab.run(1, 'corosync-quorumtool', '-e', '1')
         self.assert_quorate([1], True)
         self.assert_quorate([2, 3], True)
-        wait_until(lambda: 'expected_votes_lowered' in self.warnings(1), case.NOTICE_SECONDS, 'node 1 warns')
+        wait_until(lambda: 'expected_votes_lowered' in self.warnings(1), case.READ_SECONDS, 'node 1 warns')
         page = self.exporters[1].get('/').body
         self.assertIn('Quorum is forced: the expected votes were lowered from 3 to 1', page)
         self.assertIn('They may have quorum', page)

@@ -88,10 +88,7 @@ class AllowDownscaleTest(Foretold, case.ClusterCase):
         for node in self.lab.nodes:
             file = self.lab.directory / f'node{node}' / 'state' / 'ev_tracking'
             file.write_bytes(struct.pack('=I', 3))
-        for node in self.lab.nodes:
-            self.lab.start(node)
-        for exporter in self.exporters.values():
-            exporter.wait_for('corosync_members', self.NODES)
+        self.lab.mend()
 
 
 class AllowDownscaleWithATieBreakerTest(Foretold, case.ClusterCase):
@@ -109,7 +106,6 @@ class AllowDownscaleWithATieBreakerAfterACrashTest(AllowDownscaleWithATieBreaker
         super().setUp()
         self.lab.kill(4)
         del self.exporters[4]
-        self.exporters[1].wait_for('corosync_members', 3)
         self.exporters[1].wait_for('corosync_votequorum_present_votes', 3)
 
     def test_each_stop_is_foretold(self):

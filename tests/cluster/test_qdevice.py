@@ -105,7 +105,7 @@ class QdeviceTest(case.ClusterCase):
 
         self.device.kill_arbiter()
         exporter.wait_for('corosync_quorate', 0, VOTE_SECONDS)
-        page = self.assert_agrees(exporter, case.POLL_SECONDS)
+        page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_qdevice_casting_vote', node_id='1'), 0)
         self.assertEqual(page.value('corosync_quorum_losses_total'), 1)
 

@@ -79,7 +79,7 @@ class LastManStandingTest(case.ClusterCase):
         exporter.wait_for('corosync_members', 3)
         wait_until(lambda: self.lab.status(1).expected == 3, 5, 'corosync expects 3 votes')
 
-        page = self.assert_agrees(exporter, case.POLL_SECONDS + case.AGREE_SECONDS)
+        page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_votequorum_flag', flag='last_man_standing'), 1)
         self.assertEqual(page.value('corosync_votequorum_expected_votes'), 3)
         self.assertEqual(page.value('corosync_votequorum_required_votes'), 2)

@@ -104,7 +104,7 @@ class RestartsTest(MaintenanceCase):
                 new.replace(new.with_name('corosync.conf'))
             for exporter in self.exporters.values():
                 wait_until(lambda: ('line 1 of' in str(exporter.status()['configuration'])) == is_broken,
-                           case.NOTICE_SECONDS, 'the exporter has read the file')
+                           case.READ_SECONDS, 'the exporter has read the file')
 
     def says_yes(self):
         """Some changes end corosync, or keep it busy for good. The script must then still say no."""

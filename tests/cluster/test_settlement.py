@@ -64,7 +64,7 @@ class FirewallTest(SettlementCase):
         def has_caught_up():
             values = blocked.page().values
             return all(values[key] >= count for key, count in counted.items())
-        wait_until(has_caught_up, case.NOTICE_SECONDS, "the page has corosync's counters")
+        wait_until(has_caught_up, case.READ_SECONDS, "the page has corosync's counters")
         blocked.wait_for('corosync_exporter_storage_unsynced_seconds', 0)
         machine.reset(blocked)
 

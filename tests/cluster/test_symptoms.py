@@ -105,7 +105,7 @@ class TokenTest(SymptomsCase):
             self.lab.run(2, 'corosync-cfgtool', '-R')
             self.lab.wait_for_log([1], 'Unable to reload config file', since, count)
             self.wait_for_event(exporter, 'reload_failed', 'could not apply the new corosync.conf')
-            wait_until(lambda: len(self.events(exporter, 'reload_failed')) == count, case.NOTICE_SECONDS,
+            wait_until(lambda: len(self.events(exporter, 'reload_failed')) == count, case.READ_SECONDS,
                        f'the timeline has {count} failed reloads')
         self.assertEqual(len(self.events(exporter, 'reloaded')), 1)
 

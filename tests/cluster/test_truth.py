@@ -163,7 +163,7 @@ class TruthCase(case.ClusterCase):
                        f'the exporter of node {watch.exporter.node} is connected')
             watch.exporter.wait_until_ready()
             # On a busy machine, corosync may form new rings for a while.
-            self.assert_agrees(watch.exporter, CONNECT_SECONDS)
+            self.assert_agrees(watch.exporter)
             watch.exporter.wait_for(unannounced.GAUGE, 0, CONNECT_SECONDS)
         self.count()
         self.faults.votes_are_read()

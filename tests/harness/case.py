@@ -25,7 +25,6 @@ SKIPPED = 77  # ctest's SKIP_RETURN_CODE
 FIRST_PORT = 10056
 
 # A comparison runs corosync's tools before and after the scrape, which takes time on two cores.
-AGREE_SECONDS = 3
 COMPARE_SECONDS = 0.2  # between two comparisons
 
 # Corosync forms a ring in about 2 s, and notices a dead node after about 4 s.
@@ -198,9 +197,9 @@ class ClusterCase(ExporterCase):
 
     # --- claims about a page ---
 
-    def assert_agrees(self, exporter, seconds=AGREE_SECONDS):
+    def assert_agrees(self, exporter):
         """Waits until the page agrees with corosync's tools. Returns that page."""
-        return wait_until(lambda: self._agreeing_page(exporter), seconds,
+        return wait_until(lambda: self._agreeing_page(exporter), READ_SECONDS,
                           f"node {exporter.node}'s page agrees with corosync's tools",
                           pause=COMPARE_SECONDS)
 

@@ -49,7 +49,10 @@ class Foretold:
                            'the test must check at least one answer')
 
     def ask(self, node, query=''):
-        """The answer of the node's exporter, after it has read the votes of this membership."""
+        """The answer of the node's exporter, after it has read the votes and rules of this membership."""
+        self.exporters[node].wait_for('corosync_members', sum(map(self.lab.runs, self.lab.nodes)))
+        self.exporters[node].wait_until_ready()
+
         def answer():
             said = self.exporters[node].get('/api/v1/may-stop' + query)
             document = json.loads(said.body)
