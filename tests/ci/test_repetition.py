@@ -8,6 +8,7 @@ import pathlib
 import sys
 import types
 import unittest
+from unittest import mock
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'harness'))
 
@@ -20,19 +21,21 @@ def outcome(body, stall=1, failing_runs=1):
     runs = []
 
     class WithoutCluster(case.ClusterCase):
+        lab = types.SimpleNamespace(last_words=dict)
+
         @classmethod
         def setUpClass(cls):
             pass
 
         def setUp(self):
-            self.stalls = types.SimpleNamespace(spans=[(0, stall)])
+            pass
 
         def runTest(self):
             runs.append(self)
             if len(runs) <= failing_runs:
                 body(self)
 
-    with contextlib.redirect_stderr(io.StringIO()) as output:
+    with contextlib.redirect_stderr(io.StringIO()) as output, mock.patch('case.Stalls', lambda: [(0, stall)]):
         result = unittest.TextTestRunner(resultclass=case.Result).run(WithoutCluster())
     notes = [line for line in output.getvalue().splitlines() if line.startswith('note: ')]
     return len(runs), result.wasSuccessful(), notes

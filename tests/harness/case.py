@@ -177,9 +177,10 @@ class ClusterCase(ExporterCase):
                     _tell('the failure', traceback)
                 self.tell_what_was_logged()
             return count
+        stalls = Stalls()  # a test may fail before setUp() has made its own
         count = fails()
         if count and count == len(result.late) - late:
-            longest = max((end - begin for begin, end in self.stalls.spans), default=0)
+            longest = max((end - begin for begin, end in stalls), default=0)
             if longest > self.EXCUSED_SECONDS:
                 # tests/run repeats such a line at its end.
                 print(f'\nnote: {self.id()} is repeated, because the machine stood still for {longest:.1f} s: '
@@ -260,6 +261,8 @@ class ClusterCase(ExporterCase):
                                    delta=self.log_seconds(node))
 
     def tell_what_was_logged(self):
+        for node, words in self.lab.last_words().items():
+            _tell(f"node {node}'s corosync has ended", words)
         for node, position in getattr(self, '_log_ends', {}).items():
             # Lines with an address (0x…) report that a client connects or disconnects. The test
             # itself causes many of them.

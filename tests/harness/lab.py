@@ -92,8 +92,7 @@ class Lab:
         self._lab('start', node)
         self._off.discard(node)
         if self._waits and wait:
-            pid = (self.directory / f'node{node}' / 'corosync.pid').read_text().strip()
-            wait_until(lambda: self.logged(node, SYNCED, since) or not os.path.exists(f'/proc/{pid}'), SETTLE_SECONDS,
+            wait_until(lambda: self.logged(node, SYNCED, since) or self._has_ended(node), SETTLE_SECONDS,
                        f"node {node}'s corosync completes its first sync, or ends")
 
     def stop(self, node, wait=True):
@@ -223,6 +222,10 @@ class Lab:
         if self._restore_conf:
             self._restore_conf(self.conf())
 
+    def _has_ended(self, node):
+        pid = (self.directory / f'node{node}' / 'corosync.pid').read_text().strip()
+        return not os.path.exists(f'/proc/{pid}')
+
     def _awake(self):
         return set(self.nodes) - self._off - self._frozen
 
@@ -241,8 +244,7 @@ class Lab:
     def _wait_until_whole(self):
         # First by the log, because corosync spins if a tool asks during a sync.
         if self._waits:
-            wait_until(lambda: all(len(self.logged_members(node)) == len(self.nodes) for node in self.nodes),
-                       SETTLE_SECONDS, 'each corosync logs a membership of all nodes')
+            self.wait_for_all_members()
         for node in self.nodes:
             wait_until(lambda: self._is_whole(node), SETTLE_SECONDS,
                        f'node {node} sees the whole cluster', pause=0.25)  # each try starts a program
@@ -396,6 +398,15 @@ class Lab:
         """Waits until the corosync of one of the nodes has logged the words. Returns that node."""
         return wait_until(lambda: next((node for node in nodes if len(self.logged(node, words, since)) >= times), None),
                           SETTLE_SECONDS, f'the fault happens: a corosync of {nodes} logs "{words}"')
+
+    def wait_for_all_members(self):
+        wait_until(lambda: all(len(self.logged_members(node)) == len(self.nodes) for node in self.nodes),
+                   SETTLE_SECONDS, 'each corosync logs a membership of all nodes')
+
+    def last_words(self):
+        """The end of the output of each corosync that has ended by itself: {node: text}."""
+        return {node: self.log_file(node).with_name('corosync.out').read_text(errors='replace')[-500:]
+                for node in self.nodes if self.runs(node) and self._has_ended(node)}
 
     def logged_members(self, node):
         """The members of the last ring whose sync has ended."""

@@ -44,11 +44,14 @@ class Qdevice:
         self._kill('arbiter')
 
     def start(self, node):
+        """If a device registers while its node joins, the corosync of a peer that has never seen the node can abort
+        with "Assertion `sender_node != NULL' failed". So this waits until all nodes have joined."""
+        self._lab.wait_for_all_members()
         self._start(f'device {node}', self._lab.command(
             node, 'sh', '-c', 'mkdir -p /run/corosync-qdevice && exec corosync-qdevice -f'))
 
     def start_voting(self, seconds=VOTE_SECONDS):
-        """Starts the devices, and waits until each votes. REQUIRES: each corosync answers.
+        """Starts the devices, and waits until each votes.
 
         As its unit does, this starts a device again when it ends. That of a corosync that has stopped lives on for
         up to 2 s, and a new one exits if corosync refuses a request during a sync.
