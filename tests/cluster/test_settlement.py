@@ -109,14 +109,6 @@ class StuckSyncTest(SettlementCase):
         self.assertNotIn('membership_unsettled', self.warnings(1))
 
 
-class EndlessSyncsTest(SettlementCase):
-    def test_a_node_that_gets_tokens_all_the_time_is_not_settled(self):
-        self.start_exporters()
-        self.wait_until_settled(3)
-        self.lab.run(1, 'iptables', '-A', 'INPUT', '-p', 'udp', '-s', '10.77.0.2', '-j', 'DROP')
-        self.wait_until_in_doubt(3)
-
-
 class CalmTest(SettlementCase):
     # A machine that stands still for a moment must not cost a token.
     CONF = {'totem': {'token': 3000}}

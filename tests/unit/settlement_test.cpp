@@ -150,6 +150,20 @@ TEST_F(SettlementTest, TokensProveNothingWhileARingRecoversOrItsSyncIsStuck) {
   EXPECT_EQ(said(), "overdue 20");
 }
 
+// As when one node does not hear another. On real corosync, one of these syncs may end by chance.
+TEST_F(SettlementTest, TokensProveNothingWhileEachSyncIsCutShortByANewRing) {
+  settle();
+  for (const char* const expected : {"unsettled 0", "unsettled 5", "overdue 10", "overdue 15"}) {
+    form_unannounced();
+    form_unannounced();
+    poll();
+    EXPECT_EQ(said(), expected);
+  }
+  EXPECT_THAT(told(), ::testing::Contains("membership_unsettled"));
+  announce();
+  EXPECT_EQ(said(), "settled");
+}
+
 TEST_F(SettlementTest, ARingThatFollowsAnAnnouncedOneWithinAPollIsNoticed) {
   settle();
   form_unannounced();
