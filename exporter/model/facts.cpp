@@ -46,11 +46,15 @@ std::optional<RingActivity> activity_of(const Totem& totem) {
       rings == totem.entered.end()) {
     return std::nullopt;
   }
-  return RingActivity{.tokens = tokens->second,
-                      .joins = joins->second,
-                      .rings = rings->second,
-                      .network_fault = totem.network_fault == true,
-                      .lag = totem.lag};
+  RingActivity activity{.tokens = tokens->second,
+                        .joins = joins->second,
+                        .rings = rings->second,
+                        .network_fault = totem.network_fault == true,
+                        .lag = totem.lag};
+  if (const auto found = totem.entered.find(TotemPhase::recovery); found != totem.entered.end()) {
+    activity.recoveries = found->second;
+  }
+  return activity;
 }
 
 }  // namespace corosync_exporter::model

@@ -210,6 +210,8 @@ struct RingActivity {
   std::uint64_t rings = 0;     // formed
   bool network_fault = false;  // corosync suspects one, also if only its multicasts fail
   std::chrono::milliseconds lag{};  // how old they may be when they are read
+  // Begun: the last phase before a new ring. Only the totem collector reads them.
+  std::optional<std::uint64_t> recoveries{};
   bool operator==(const RingActivity&) const = default;
 };
 struct SchedulingPause {  // corosync did not run for about half of the token timeout, or longer

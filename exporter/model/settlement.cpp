@@ -34,7 +34,11 @@ void Settlement::see_activity(const RingActivity& activity, Duration token_timeo
       before && (activity.tokens < before->tokens || activity.joins < before->joins);
   // Joins that led to a ring say nothing; whether that ring was announced shows in its id.
   const bool has_formed = !before || was_cleared || activity.rings != before->rings;
-  is_forming_ = is_forming(is_forming_, before && activity.joins > before->joins, has_formed);
+  // A recovery also shows joins that came before the first reading, or together with the last ring.
+  const bool has_joined =
+      before && (activity.joins > before->joins ||
+                 (before->recoveries && activity.recoveries > before->recoveries));
+  is_forming_ = is_forming(is_forming_, has_joined, has_formed);
   if (has_formed) {
     is_newest_ring_read_ = false;
     return;

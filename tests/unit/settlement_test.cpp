@@ -150,6 +150,25 @@ TEST_F(SettlementTest, TokensProveNothingWhileARingRecoversOrItsSyncIsStuck) {
   EXPECT_EQ(said(), "overdue 20");
 }
 
+TEST_F(SettlementTest, ARecoveryIsNoticedAlthoughItsJoinsCameBeforeTheConnection) {
+  const auto read = [&](std::uint64_t tokens, std::uint64_t recoveries, std::uint64_t rings) {
+    Totem totem;
+    totem.received[TotemMessage::token] = tokens;
+    totem.transmitted[TotemMessage::join] = 10;
+    totem.entered = {{TotemPhase::operational, rings}, {TotemPhase::recovery, recoveries}};
+    counters = activity_of(totem).value_or(RingActivity{});
+    poll(0);
+    return said();
+  };
+  EXPECT_EQ(read(100, 2, 2), "unknown");
+  EXPECT_EQ(read(102, 3, 2), "unsettled 0");
+  EXPECT_EQ(read(104, 3, 2), "unsettled 5");
+  newest.sequence += 4;
+  announce();
+  EXPECT_EQ(read(120, 4, 3), "settled");
+  EXPECT_EQ(read(135, 4, 3), "settled");
+}
+
 // As when one node does not hear another. On real corosync, one of these syncs may end by chance.
 TEST_F(SettlementTest, TokensProveNothingWhileEachSyncIsCutShortByANewRing) {
   settle();
