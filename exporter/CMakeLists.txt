@@ -50,20 +50,30 @@ add_library(model STATIC
   model/view.cpp)
 target_link_libraries(model PUBLIC base)
 
-add_library(kernel STATIC
-  kernel/client_processes.cpp
-  kernel/client_sockets.cpp
-  kernel/sock_diag.cpp)
-target_link_libraries(kernel PUBLIC model)
+add_library(kernel STATIC kernel/sock_diag.cpp)
+target_link_libraries(kernel PUBLIC base)
+
+add_library(clients STATIC
+  clients/client_processes.cpp
+  clients/client_sockets.cpp
+  clients/client_watch.cpp)
+target_link_libraries(clients PUBLIC kernel model system)
 
 add_library(config STATIC
+  config/cmap_keys.cpp
   config/comparison.cpp
+  config/configuration_checksum.cpp
   config/disk.cpp
   config/file.cpp
+  config/file_watch.cpp
+  config/host_lookup.cpp
   config/in_force.cpp
+  config/key_values.cpp
   config/keys.cpp
+  config/next_start.cpp
   config/parser.cpp
-  config/service.cpp)
+  config/service.cpp
+  config/this_machine.cpp)
 target_link_libraries(config PUBLIC model PRIVATE fmt::fmt-header-only)
 
 # The part of watch/ that needs no corosync headers.
@@ -78,31 +88,23 @@ add_library(watch STATIC
   watch/cfg_reader.cpp
   watch/cleared_counters.cpp
   watch/client_queues.cpp
-  watch/client_watch.cpp
   watch/cmap_reader.cpp
-  watch/cmap_keys.cpp
   watch/collector.cpp
-  watch/configuration_checksum.cpp
   watch/configuration_reader.cpp
   watch/connection_life.cpp
   watch/corosync2_keys.cpp
   watch/drain.cpp
   watch/error.cpp
-  watch/file_watch.cpp
   watch/generation.cpp
-  watch/host_lookup.cpp
-  watch/key_values.cpp
   watch/membership_tracker.cpp
-  watch/next_start.cpp
   watch/link_traffic.cpp
   watch/readings.cpp
   watch/statistics_reader.cpp
   watch/subscription.cpp
-  watch/this_machine.cpp
   watch/totem_counters.cpp
   watch/votequorum_reader.cpp
   watch/watcher.cpp)
-target_link_libraries(watch PUBLIC chronicle config kernel model system)
+target_link_libraries(watch PUBLIC chronicle clients config kernel model system)
 target_include_directories(watch SYSTEM PUBLIC
   ${QUORUM_INCLUDE_DIRS} ${VOTEQUORUM_INCLUDE_DIRS} ${CMAP_INCLUDE_DIRS} ${CFG_INCLUDE_DIRS})
 

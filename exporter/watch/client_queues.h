@@ -24,7 +24,7 @@
 #include <string>
 
 #include "base/time.h"
-#include "kernel/client_processes.h"
+#include "clients/client_processes.h"
 #include "watch/cmap_reader.h"
 
 namespace corosync_exporter::watch {
@@ -51,8 +51,8 @@ class ClientQueues {
 
   void list_new(CmapReader& statistics, SteadyTime now);
 
-  kernel::ClientProcesses processes_;
-  std::map<kernel::ClientProcesses::Pid, SteadyTime> listed_;
+  clients::ClientProcesses processes_;
+  std::map<clients::ClientProcesses::Pid, SteadyTime> listed_;
   std::map<std::string, Connection> connections_;  // by the prefix of their keys
 };
 

@@ -9,11 +9,11 @@
 #include <string_view>
 #include <utility>
 
+#include "config/cmap_keys.h"
+#include "config/configuration_checksum.h"
+#include "config/key_values.h"
 #include "model/node_list.h"
-#include "watch/cmap_keys.h"
-#include "watch/configuration_checksum.h"
 #include "watch/corosync2_keys.h"
-#include "watch/key_values.h"
 
 namespace corosync_exporter::watch {
 
@@ -48,7 +48,7 @@ constexpr std::array tracked_prefixes{"totem.",
 // A node that is not in the nodelist: it was removed, or the cluster has no nodelist.
 NodeConfiguration read_unlisted_node(CmapReader& cmap, Generation generation, NodeId id) {
   const auto addresses = cmap.text(members_prefix(generation) + to_string(id) + ".ip");
-  const auto address = addresses ? first_address(*addresses) : std::nullopt;
+  const auto address = addresses ? config::first_address(*addresses) : std::nullopt;
   if (!address) {
     return {.name = to_string(id)};
   }
@@ -59,15 +59,16 @@ std::uint64_t checksum_in(const config::InForce& in_force) {
   std::map<std::string, std::string> values{
       {"totem.transport", value_of({}, "totem.transport", in_force.dialect).value_or("")}};
   for (const auto& [key, value] : in_force.keys) {
-    const auto node = parse_nodelist_key(key);
+    const auto node = config::parse_nodelist_key(key);
     const auto is_below = [name = key](const char* prefix) { return name.starts_with(prefix); };
-    if (node ? std::ranges::count(compared_node_fields, node->field) > 0
-             : std::ranges::count(compared_quorum_keys, key) > 0 ||
-                   (std::ranges::any_of(compared_prefixes, is_below) && is_compared(key))) {
+    if (node ? std::ranges::count(config::compared_node_fields, node->field) > 0
+             : std::ranges::count(config::compared_quorum_keys, key) > 0 ||
+                   (std::ranges::any_of(config::compared_prefixes, is_below) &&
+                    config::is_compared(key))) {
       values[key] = value;
     }
   }
-  return checksum_of(values);
+  return config::checksum_of(values);
 }
 
 // Unknown before the first reload. Corosync does not answer during a reload, so no reading can see
@@ -105,8 +106,9 @@ TieBreaker read_tie_breaker(CmapReader& cmap, const config::InForce& in_force) {
     return {.kind = TieBreaker::Kind::highest};
   }
   return in_force.has_seen_start
-             ? parse_tie_breaker(config::text_in(in_force.keys, "quorum.auto_tie_breaker_node")
-                                     .value_or("lowest"))
+             ? config::parse_tie_breaker(
+                   config::text_in(in_force.keys, "quorum.auto_tie_breaker_node")
+                       .value_or("lowest"))
              : TieBreaker{.kind = TieBreaker::Kind::unknown};
 }
 
@@ -116,7 +118,7 @@ std::vector<std::string> read_first_addresses(CmapReader& cmap, Generation gener
                                               const ListedNode& node) {
   const auto text =
       node.id ? cmap.text(members_prefix(generation) + to_string(*node.id) + ".ip") : std::nullopt;
-  const auto addresses = all_addresses(text.value_or(""));
+  const auto addresses = config::all_addresses(text.value_or(""));
   return addresses.size() == node.links.size() ? addresses : std::vector<std::string>{};
 }
 
@@ -160,8 +162,8 @@ config::Observed observed_with(const Observe& observe, const QuorumOptions& opti
 ConfigurationReader::ConfigurationReader(Calls& calls, Shared<config::InForce> earlier)
     : cmap_{calls, CMAP_MAP_ICMAP},
       generation_{find_generation(cmap_)},
-      node_fields_{compared_node_fields.begin(), compared_node_fields.end()},
-      other_keys_{compared_quorum_keys.begin(), compared_quorum_keys.end()},
+      node_fields_{config::compared_node_fields.begin(), config::compared_node_fields.end()},
+      other_keys_{config::compared_quorum_keys.begin(), config::compared_quorum_keys.end()},
       in_force_{std::move(earlier)} {
   other_keys_.insert(
       {"nodelist.local_node_pos", "quorum.votes", "quorum.device.heuristics.sync_timeout"});
@@ -177,7 +179,7 @@ void ConfigurationReader::look_for(const Keys& file) {
   constexpr std::size_t most_node_fields = 32;
   constexpr std::size_t most_other_keys = 128;
   for (const auto& [key, value] : file) {
-    const auto node = parse_nodelist_key(key);
+    const auto node = config::parse_nodelist_key(key);
     auto& names = node ? node_fields_ : other_keys_;
     if ((key.starts_with("nodelist.") || key.starts_with("quorum.")) &&
         names.size() < (node ? most_node_fields : most_other_keys) &&
@@ -219,7 +221,7 @@ void ConfigurationReader::follow_old_reloads() {
 }
 
 // Positions have no gaps (coroparse.c), and each node has an id or an address. Only totem's keys
-// may be listed; see compared_node_fields.
+// may be listed; see config::compared_node_fields.
 Keys ConfigurationReader::read_keys() {
   Keys keys;
   const auto read = [&](const std::string& key) {
@@ -228,7 +230,7 @@ Keys ConfigurationReader::read_keys() {
     }
     return keys.contains(key);
   };
-  for (const char* const prefix : compared_prefixes) {
+  for (const char* const prefix : config::compared_prefixes) {
     std::ranges::for_each(cmap_.keys(prefix), read);
   }
   std::ranges::for_each(other_keys_, read);
@@ -251,12 +253,14 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
   const bool was_reloaded = status || corosync2::was_reloaded(cmap_);
 
   Known known;
-  std::vector<ListedNode> nodes = listed_nodes(loaded, dialect);
+  std::vector<ListedNode> nodes = config::listed_nodes(loaded, dialect);
   const auto position = config::number_in(loaded, "nodelist.local_node_pos").value_or(nodes.size());
   const ListedNode* const self = position < nodes.size() ? &nodes[position] : nullptr;
   std::map<LinkId, std::string> first_addresses;
   for (ListedNode& node : nodes) {
-    const auto has_name = [](const ListedLink& link) { return is_host_name(link.configured); };
+    const auto has_name = [](const ListedLink& link) {
+      return config::is_host_name(link.configured);
+    };
     if (&node == self || std::ranges::any_of(node.links, has_name)) {
       for (std::size_t i = 0;
            const auto& address : read_first_addresses(cmap_, generation_, node)) {
@@ -266,7 +270,7 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
       }
     }
   }
-  const QuorumOptions options = quorum_options(loaded, nodes);
+  const QuorumOptions options = config::quorum_options(loaded, nodes);
 
   config::InForce in_force =
       in_force_ ? *in_force_
@@ -294,7 +298,7 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
   known.settings = {.token_timeout = timeout_in(loaded, "runtime.config.totem.token"),
                     .consensus_timeout = timeout_in(loaded, "runtime.config.totem.consensus"),
                     .version = config::number_in(in_force.keys, "totem.config_version"),
-                    .crypto = crypto_in(in_force.keys, dialect, !in_force.has_seen_start),
+                    .crypto = config::crypto_in(in_force.keys, dialect, !in_force.has_seen_start),
                     .last_reload_succeeded = read_last_reload(cmap_),
                     .reloads = read_reloads(cmap_)};
   RunningConfiguration running{.token_timeout = known.settings.token_timeout,
@@ -313,8 +317,8 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
                .transport = value("totem.transport"),
                .provider = value("quorum.provider")},
       .rules = {.tie_breaker = tie_breaker_ ? *tie_breaker_ : read_tie_breaker(cmap_, in_force)},
-      .device = device_in(loaded),
-      .nodes = configured_nodes(loaded, dialect),
+      .device = config::device_in(loaded),
+      .nodes = config::configured_nodes(loaded, dialect),
       .running = std::move(running)};
   if (is_intact || in_force_) {
     known.settings.checksum =

@@ -15,8 +15,8 @@
 #include <optional>
 #include <string>
 
+#include "base/whole_readings.h"
 #include "model/facts.h"
-#include "watch/whole_readings.h"
 
 namespace corosync_exporter::watch {
 

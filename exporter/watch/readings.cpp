@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "base/clock.h"
+#include "config/this_machine.h"
 #include "kernel/sock_diag.h"
-#include "watch/this_machine.h"
 
 namespace corosync_exporter::watch {
 
@@ -283,9 +283,9 @@ void Readings::compare_file(const Request& request, const Report& report) {
 void Readings::locate(DeviceConfiguration& device) {
   const auto addresses = device_host_.addresses_of(device.host, current_moment().steady);
   device.is_lookup_pending = !addresses;
-  device.addresses = addresses.value_or(HostLookup::Addresses{});
+  device.addresses = addresses.value_or(config::HostLookup::Addresses{});
   const auto is_here = [this](const std::string& host) {
-    return is_this_machine(host).value_or(is_device_here_);
+    return config::is_this_machine(host).value_or(is_device_here_);
   };
   is_device_here_ = is_here(device.host) || std::ranges::any_of(device.addresses, is_here);
   device.is_this_machine = is_device_here_;

@@ -15,6 +15,8 @@
 #include <string>
 #include <vector>
 
+#include "config/host_lookup.h"
+#include "config/next_start.h"
 #include "model/events.h"
 #include "watch/attempts.h"
 #include "watch/call.h"
@@ -23,8 +25,6 @@
 #include "watch/configuration_reader.h"
 #include "watch/drain.h"
 #include "watch/generation.h"
-#include "watch/host_lookup.h"
-#include "watch/next_start.h"
 #include "watch/statistics_reader.h"
 #include "watch/votequorum_reader.h"
 
@@ -142,9 +142,9 @@ class Readings {
   std::map<model::LinkId, std::string> knet_addresses_;
   model::Shared<config::InForce> in_force_;
   std::shared_ptr<const config::File> looked_for_;  // by `configuration_`
-  NextStartCache next_start_;
+  config::NextStartCache next_start_;
   ClearedCounters cleared_;
-  HostLookup device_host_;
+  config::HostLookup device_host_;
   std::optional<ClientQueues> clients_;  // while a client is behind
   bool is_device_here_ = false;
   std::optional<model::Crypto> unconfigured_crypto_;  // in force if the configuration does not say

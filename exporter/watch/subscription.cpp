@@ -8,7 +8,7 @@
 
 #include "base/clock.h"
 #include "base/utf8.h"
-#include "watch/cmap_keys.h"
+#include "config/cmap_keys.h"
 #include "watch/generation.h"
 #include "watch/libraries.h"
 
@@ -241,7 +241,7 @@ void Subscription::cmap_member(cmap_handle_t /*handle*/, cmap_track_handle_t /*t
                                std::int32_t event, const char* key, cmap_notify_value /*new_value*/,
                                cmap_notify_value /*old_value*/, void* context) noexcept {
   Inbox& inbox = *static_cast<Inbox*>(context);
-  if (const auto node = parse_join_count_key(key); node && event != CMAP_TRACK_DELETE) {
+  if (const auto node = config::parse_join_count_key(key); node && event != CMAP_TRACK_DELETE) {
     inbox.run([&] { inbox.membership.value().add_join(*node); });
   }
 }

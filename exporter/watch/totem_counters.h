@@ -14,8 +14,8 @@
 #include <string_view>
 
 #include "base/time.h"
+#include "base/whole_readings.h"
 #include "watch/pace.h"
-#include "watch/whole_readings.h"
 
 namespace corosync_exporter::watch {
 

@@ -15,14 +15,14 @@
 #include <optional>
 
 #include "base/log.h"
+#include "clients/client_watch.h"
+#include "config/file_watch.h"
 #include "model/cluster_state.h"
 #include "model/events.h"
 #include "system/event_loop.h"
 #include "watch/chronicle.h"
-#include "watch/client_watch.h"
 #include "watch/collector.h"
 #include "watch/connection_life.h"
-#include "watch/file_watch.h"
 #include "watch/timing.h"
 
 namespace corosync_exporter::watch {
@@ -104,10 +104,10 @@ class Watcher {
   Timer silence_;
   SteadyTime silence_due_;  // when `silence_` expires
   bool is_silence_postponed_ = false;
-  std::optional<ClientWatch> clients_;
+  std::optional<clients::ClientWatch> clients_;
   bool are_clients_due_ = false;  // since the last poll
   Wakeup file_changed_;
-  std::optional<FileWatch> file_;
+  std::optional<config::FileWatch> file_;
   Wakeup reported_;
   Wakeup probe_reported_;
   Collector collector_;  // both last, as their threads call wake() above

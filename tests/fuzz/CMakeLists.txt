@@ -31,7 +31,7 @@ function(add_fuzzer name)
   set_tests_properties(fuzz_${name} PROPERTIES LABELS fuzz TIMEOUT 120)
 endfunction()
 
-add_fuzzer(cmap_keys LIBRARIES watch corosync_libraries)
+add_fuzzer(cmap_keys LIBRARIES config)
 add_fuzzer(corosync_conf LIBRARIES config)
 add_fuzzer(record LIBRARIES record status)
 add_fuzzer(request LIBRARIES web)

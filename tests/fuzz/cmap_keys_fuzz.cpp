@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <string>
 
+#include "config/cmap_keys.h"
 #include "fuzz.h"
-#include "watch/cmap_keys.h"
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 namespace {
 
 constexpr std::string_view prefix = "nodelist.node.";
@@ -39,11 +39,11 @@ void check_address(std::string_view text, std::string_view address) {
 }
 
 }  // namespace
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace corosync_exporter;
-  using namespace corosync_exporter::watch;
+  using namespace corosync_exporter::config;
   const std::string_view text = text_of(data, size);
   if (const auto key = parse_nodelist_key(text)) {
     check_key(text, *key);

@@ -112,18 +112,24 @@ add_unit_tests(simulator_tests
 set_tests_properties(simulator_tests PROPERTIES
   SKIP_REGULAR_EXPRESSION "corosync-vqsim is not installed")
 
-add_unit_tests(config_tests
+add_unit_tests(config_tests THREADS
   SOURCES
+    config/cmap_keys_test.cpp
     config/comparison_test.cpp
+    config/configuration_checksum_test.cpp
     config/disk_test.cpp
+    config/file_watch_test.cpp
+    config/host_lookup_test.cpp
     config/parser_test.cpp
   LIBRARIES config)
 
 add_unit_tests(kernel_tests
-  SOURCES
-    kernel/client_sockets_test.cpp
-    kernel/sock_diag_test.cpp
+  SOURCES kernel/sock_diag_test.cpp
   LIBRARIES kernel)
+
+add_unit_tests(clients_tests
+  SOURCES clients/client_sockets_test.cpp
+  LIBRARIES clients)
 
 add_unit_tests(watch_tests THREADS
   SOURCES
@@ -134,8 +140,6 @@ add_unit_tests(watch_tests THREADS
     chronicle_test.cpp
     cleared_counters_test.cpp
     client_queues_test.cpp
-    cmap_keys_test.cpp
-    configuration_checksum_test.cpp
     cmap_reader_test.cpp
     collector_test.cpp
     configuration_reader_test.cpp
@@ -144,11 +148,9 @@ add_unit_tests(watch_tests THREADS
     drain_test.cpp
     error_test.cpp
     fake_corosync_test.cpp
-    file_watch_test.cpp
     generation_test.cpp
     fewer_calls_test.cpp
     handle_test.cpp
-    host_lookup_test.cpp
     membership_tracker_test.cpp
     no_memory.cpp
     readings_test.cpp

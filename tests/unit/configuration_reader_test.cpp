@@ -9,9 +9,9 @@
 #include <string>
 #include <thread>
 
+#include "config/configuration_checksum.h"
 #include "print_model.h"
 #include "story.h"
-#include "watch/configuration_checksum.h"
 #include "watch_test.h"
 
 namespace corosync_exporter::watch {
@@ -204,8 +204,9 @@ TEST_F(ConfigurationReaderTest, TheNodeListIsReadAgainOnlyWhenItChanged) {
 // A cmap iterator can hide from votequorum that a reload has deleted a key.
 TEST_F(ConfigurationReaderTest, TheNodeListIsNotListed) {
   (void)reader_.cluster({});
-  EXPECT_EQ(fake_corosync::calls("cmap_iter_init"), compared_prefixes.size());
-  for (const std::string_view prefix : compared_prefixes) {  // these are listed for the checksum
+  EXPECT_EQ(fake_corosync::calls("cmap_iter_init"), config::compared_prefixes.size());
+  for (const std::string_view prefix :
+       config::compared_prefixes) {  // these are listed for the checksum
     EXPECT_FALSE(prefix.starts_with("nodelist")) << prefix;
   }
 }

@@ -10,9 +10,9 @@
 #include <memory>
 
 #include "config/disk.h"
-#include "watch/host_lookup.h"
+#include "config/host_lookup.h"
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 
 class FileWatch {
  public:
@@ -25,14 +25,14 @@ class FileWatch {
   FileWatch& operator=(FileWatch&&) = delete;
 
   // Reads nothing before the first call.
-  void follow(const config::Search& search);
+  void follow(const Search& search);
 
   // Never null.
-  [[nodiscard]] std::shared_ptr<const config::File> newest() const;
+  [[nodiscard]] std::shared_ptr<const File> newest() const;
 
  private:
   class Worker;
   std::shared_ptr<Worker> worker_;
 };
 
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config

@@ -20,7 +20,7 @@
 #include "kernel/sockets.h"
 #include "model/facts.h"
 
-namespace corosync_exporter::kernel {
+namespace corosync_exporter::clients {
 
 class ClientSockets {
  public:
@@ -35,13 +35,13 @@ class ClientSockets {
   static constexpr std::size_t most_stuck = 8;
 
   // Takes all sockets of the machine; `own` are no clients. False if corosync's are not among them.
-  [[nodiscard]] bool see_all(const std::vector<UnixSocket>& sockets, const std::set<Inode>& own,
-                             SteadyTime now);
+  [[nodiscard]] bool see_all(const std::vector<kernel::UnixSocket>& sockets,
+                             const std::set<kernel::Inode>& own, SteadyTime now);
 
   // The sockets that need another look after `look_every`.
-  [[nodiscard]] std::vector<Inode> suspects() const;
+  [[nodiscard]] std::vector<kernel::Inode> suspects() const;
   // Takes such a look. `unread` is empty if the socket is gone.
-  void see(Inode inode, std::optional<std::uint32_t> unread, SteadyTime now);
+  void see(kernel::Inode inode, std::optional<std::uint32_t> unread, SteadyTime now);
   // For a time in which the clients may be waiting for corosync. Those that are stuck stay so.
   void excuse_suspects();
 
@@ -59,8 +59,8 @@ class ClientSockets {
   };
 
   std::set<std::string_view> services_;
-  std::map<Inode, Connection> connections_;
+  std::map<kernel::Inode, Connection> connections_;
   bool shows_reads_ = true;
 };
 
-}  // namespace corosync_exporter::kernel
+}  // namespace corosync_exporter::clients

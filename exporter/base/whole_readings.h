@@ -11,7 +11,7 @@
 
 #include "base/time.h"
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter {
 
 class WholeReadings {
  public:
@@ -34,4 +34,4 @@ class WholeReadings {
   std::optional<SteadyTime> last_whole_{};
 };
 
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter

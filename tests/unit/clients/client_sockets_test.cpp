@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "kernel/client_sockets.h"
+#include "clients/client_sockets.h"
 
 #include <gtest/gtest.h>
 
@@ -8,20 +8,21 @@
 #include <string>
 #include <vector>
 
-namespace corosync_exporter::kernel {
+namespace corosync_exporter::clients {
 namespace {
 
 using namespace std::chrono_literals;
-using Kind = UnixSocket::Kind;
+using Kind = kernel::UnixSocket::Kind;
 
-constexpr Inode client = 11;
-constexpr Inode own = 21;
+constexpr kernel::Inode client = 11;
+constexpr kernel::Inode own = 21;
 
 class ClientSocketsTest : public ::testing::Test {
  protected:
   using Queue = std::function<std::uint32_t(Duration)>;
 
-  static std::vector<UnixSocket> machine(std::uint32_t unread, const std::string& path = "") {
+  static std::vector<kernel::UnixSocket> machine(std::uint32_t unread,
+                                                 const std::string& path = "") {
     return {{.inode = 1, .kind = Kind::listening, .name = path + "quorum"},
             {.inode = 2, .kind = Kind::listening, .name = path + "cpg"},
             {.inode = 10, .name = path + "cpg", .peer = client},
@@ -123,4 +124,4 @@ TEST_F(ClientSocketsTest, AClientThatHasGoneIsForgotten) {
 }
 
 }  // namespace
-}  // namespace corosync_exporter::kernel
+}  // namespace corosync_exporter::clients

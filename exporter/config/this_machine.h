@@ -7,10 +7,10 @@
 #include <optional>
 #include <string>
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 
 // True for the machine's host name, for localhost, and for an address of any of its interfaces.
 // Empty if no descriptor is left to find that out.
 [[nodiscard]] std::optional<bool> is_this_machine(const std::string& host);
 
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config

@@ -11,7 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 
 // The keys to compare: those that begin with one of these, if is_compared() is true for them, each
 // node's compared_node_fields, and compared_quorum_keys.
@@ -54,4 +54,4 @@ inline constexpr std::array compared_quorum_keys{"quorum.provider",
 // it fits a double.
 [[nodiscard]] std::uint64_t checksum_of(const std::map<std::string, std::string>& values);
 
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config

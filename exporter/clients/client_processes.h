@@ -13,7 +13,7 @@
 #include "base/descriptor.h"
 #include "base/time.h"
 
-namespace corosync_exporter::kernel {
+namespace corosync_exporter::clients {
 
 class ClientProcesses {
  public:
@@ -35,4 +35,4 @@ class ClientProcesses {
   std::map<Pid, SteadyTime> changed_;
 };
 
-}  // namespace corosync_exporter::kernel
+}  // namespace corosync_exporter::clients

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "watch/cmap_keys.h"
+#include "config/cmap_keys.h"
 
 #include <gtest/gtest.h>
 
@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 
 void PrintTo(const NodelistKey& key, std::ostream* out) {
   *out << "{" << key.position << ", \"" << key.field << "\"}";
@@ -129,4 +129,4 @@ TEST(CmapKeysFuzzTest, ParsedValuesOccurInTheText) {
 }
 
 }  // namespace
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config

@@ -2,7 +2,7 @@
 // The kernel's routes tell whether an address is local: connect(2) on a datagram socket only looks
 // one up. getifaddrs(3) would need a netlink socket, which a sandbox may forbid. bind(2) alone
 // proves nothing, because many clusters set ip_nonlocal_bind for their floating addresses.
-#include "watch/this_machine.h"
+#include "config/this_machine.h"
 
 #include <arpa/inet.h>
 #include <netinet/in.h>
@@ -15,7 +15,7 @@
 #include "base/descriptor.h"
 #include "model/qnetd_host.h"
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 namespace {
 
 template <class Address>
@@ -63,4 +63,4 @@ std::optional<bool> is_this_machine(const std::string& host) {
          (uname(&machine) == 0 && model::is_equal_host(host, &machine.nodename[0]));
 }
 
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "watch/client_watch.h"
+#include "clients/client_watch.h"
 
 #include <algorithm>
 #include <stdexcept>
@@ -8,7 +8,7 @@
 #include "base/clock.h"
 #include "model/view.h"
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::clients {
 
 ClientWatch::ClientWatch(EventLoop& loop, const model::ClusterState& state, Report report)
     : state_{state}, report_{std::move(report)}, next_look_{loop, [this] { look_at_suspects(); }} {}
@@ -77,7 +77,7 @@ void ClientWatch::plan_next_look() {
     sockets_.excuse_suspects();
   }
   if (!sockets_.suspects().empty()) {
-    next_look_.start(kernel::ClientSockets::look_every);
+    next_look_.start(ClientSockets::look_every);
   }
 }
 
@@ -88,4 +88,4 @@ void ClientWatch::fail(const std::exception& error) {
                                .failure = {.call = "sock_diag", .error = error.what()}});
 }
 
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::clients

@@ -1,20 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "watch/key_values.h"
+#include "config/key_values.h"
 
 #include <arpa/inet.h>
 
 #include <string>
 #include <utility>
 
-#include "watch/cmap_keys.h"
+#include "config/cmap_keys.h"
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 
 using namespace model;
-using config::Dialect;
-using config::Keys;
-using config::number_in;
-using config::text_in;
 
 namespace {
 
@@ -43,11 +39,11 @@ std::optional<NodeId> id_of(const Keys& node, const Keys& keys, Dialect dialect)
 
 std::vector<ListedNode> listed_nodes(const Keys& keys, Dialect dialect) {
   std::vector<ListedNode> nodes;
-  for (const Keys& fields : config::nodes_in(keys)) {
+  for (const Keys& fields : nodes_in(keys)) {
     ListedNode node{.id = id_of(fields, keys, dialect),
                     .name = text_in(fields, "name").value_or("")};
-    for (LinkNumber link = 0; link < config::most_links; ++link) {
-      if (auto address = text_in(fields, config::address_field(link))) {
+    for (LinkNumber link = 0; link < most_links; ++link) {
+      if (auto address = text_in(fields, address_field(link))) {
         node.links.push_back({.number = link, .configured = *std::move(address)});
       }
     }
@@ -59,7 +55,7 @@ std::vector<ListedNode> listed_nodes(const Keys& keys, Dialect dialect) {
 std::map<NodeId, NodeConfiguration> configured_nodes(const Keys& keys, Dialect dialect) {
   std::map<NodeId, NodeConfiguration> nodes;
   for (std::size_t position = 0; const ListedNode& listed : listed_nodes(keys, dialect)) {
-    const std::string prefix = config::node_prefix(position++);
+    const std::string prefix = node_prefix(position++);
     if (!listed.id && dialect == Dialect::v2) {
       return {};
     }
@@ -92,7 +88,7 @@ QuorumOptions quorum_options(const Keys& keys, const std::vector<ListedNode>& no
                         .device_votes = votes_in(keys, "quorum.device.votes")};
   for (std::size_t position = 0; position < nodes.size(); ++position) {
     options.node_votes.push_back(
-        votes_in(keys, config::node_prefix(position) + "quorum_votes").value_or(1));
+        votes_in(keys, node_prefix(position) + "quorum_votes").value_or(1));
   }
   if (is_on("quorum.expected_votes")) {
     options.expected_votes = votes_in(keys, "quorum.expected_votes");
@@ -110,7 +106,7 @@ QuorumOptions quorum_options(const Keys& keys, const std::vector<ListedNode>& no
 
 // Like votequorum, takes a quorum device as configured if it has a model (votequorum.c).
 std::optional<DeviceConfiguration> device_in(const Keys& keys) {
-  const Keys fields = config::keys_below(keys, "quorum.device.");
+  const Keys fields = keys_below(keys, "quorum.device.");
   DeviceConfiguration device{.model = text_in(fields, "model").value_or(""),
                              .host = text_in(fields, "net.host").value_or(""),
                              .algorithm = text_in(fields, "net.algorithm").value_or("")};
@@ -152,4 +148,4 @@ std::optional<Crypto> crypto_in(const Keys& keys, Dialect dialect, bool may_lack
   return crypto;
 }
 
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config

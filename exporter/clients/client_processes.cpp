@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "kernel/client_processes.h"
+#include "clients/client_processes.h"
 
 #include <sys/inotify.h>
 #include <unistd.h>
@@ -13,7 +13,7 @@
 
 #include "base/parse_number.h"
 
-namespace corosync_exporter::kernel {
+namespace corosync_exporter::clients {
 namespace {
 
 std::optional<ClientProcesses::Pid> client_of(std::string_view name) {
@@ -71,4 +71,4 @@ void ClientProcesses::take_events(SteadyTime now) {
   }
 }
 
-}  // namespace corosync_exporter::kernel
+}  // namespace corosync_exporter::clients

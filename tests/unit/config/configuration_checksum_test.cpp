@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "watch/configuration_checksum.h"
+#include "config/configuration_checksum.h"
 
 #include <gtest/gtest.h>
 
 #include <ostream>
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 namespace {
 
 using Values = std::map<std::string, std::string>;
@@ -112,4 +112,4 @@ TEST(ConfigurationChecksumTest, KeysThatAreSecretOrDifferPerNodeAreIgnored) {
 }
 
 }  // namespace
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "watch/file_watch.h"
+#include "config/file_watch.h"
 
 #include <gtest/gtest.h>
 
@@ -10,7 +10,7 @@
 
 #include "temporary.h"
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 namespace {
 
 std::atomic<bool> name_server_hangs{false};
@@ -71,4 +71,4 @@ TEST(FileWatchTest, AChangedFileIsPendingWhileANameServerHangsAndNothingWaitsFor
 }
 
 }  // namespace
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "watch/cmap_keys.h"
+#include "config/cmap_keys.h"
 
 #include <charconv>
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 namespace {
 
 // Removes `text` from the front of `rest`. If it is not there, returns false and does not change
@@ -97,4 +97,4 @@ model::TieBreaker parse_tie_breaker(std::string_view text) {
   }
 }
 
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config

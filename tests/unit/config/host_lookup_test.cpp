@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "watch/host_lookup.h"
+#include "config/host_lookup.h"
 
 #include <gmock/gmock.h>
 
@@ -9,7 +9,7 @@
 #include <string>
 #include <thread>
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 namespace {
 
 class HostLookupTest : public ::testing::Test {
@@ -79,4 +79,4 @@ TEST_F(HostLookupTest, AFailureKeepsTheAddressesOfTheSameName) {
 }
 
 }  // namespace
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config

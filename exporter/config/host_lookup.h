@@ -12,7 +12,7 @@
 
 #include "base/time.h"
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 
 class HostLookup {
  public:
@@ -36,4 +36,4 @@ class HostLookup {
   std::optional<Addresses> found_;
 };
 
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "kernel/client_sockets.h"
+#include "clients/client_sockets.h"
 
 #include <algorithm>
 #include <array>
 #include <string>
 #include <utility>
 
-namespace corosync_exporter::kernel {
+namespace corosync_exporter::clients {
 namespace {
 
-using Kind = UnixSocket::Kind;
+using Kind = kernel::UnixSocket::Kind;
 
 // cs_ipcs_serv_short_name in corosync's exec/ipc_glue.c.
 constexpr std::array<std::string_view, 5> services{"cfg", "cmap", "cpg", "quorum", "votequorum"};
@@ -18,7 +18,7 @@ constexpr std::array<std::string_view, 5> services{"cfg", "cmap", "cpg", "quorum
 // listening socket. That is abstract, unless /etc/libqb/force-filesystem-sockets exists.
 //
 // With `qb_ipc_type: socket`, a client gets its messages as datagrams, at …-SERVICE-event.
-std::string_view service_of(const UnixSocket& socket) {
+std::string_view service_of(const kernel::UnixSocket& socket) {
   std::string_view name = socket.name;
   if (constexpr std::string_view end = "-event"; socket.kind == Kind::datagram) {
     name = name.ends_with(end) ? name.substr(0, name.size() - end.size()) : "";
@@ -32,12 +32,12 @@ std::string_view service_of(const UnixSocket& socket) {
 
 }  // namespace
 
-bool ClientSockets::see_all(const std::vector<UnixSocket>& sockets, const std::set<Inode>& own,
-                            SteadyTime now) {
+bool ClientSockets::see_all(const std::vector<kernel::UnixSocket>& sockets,
+                            const std::set<kernel::Inode>& own, SteadyTime now) {
   services_.clear();
-  std::map<Inode, std::string_view> streams;
-  std::map<Inode, std::string_view> datagrams;
-  for (const UnixSocket& socket : sockets) {
+  std::map<kernel::Inode, std::string_view> streams;
+  std::map<kernel::Inode, std::string_view> datagrams;
+  for (const kernel::UnixSocket& socket : sockets) {
     const std::string_view service = service_of(socket);
     if (service.empty()) {
       continue;
@@ -55,7 +55,7 @@ bool ClientSockets::see_all(const std::vector<UnixSocket>& sockets, const std::s
 
   const auto before = std::exchange(connections_, {});
   const SteadyTime started_by = now < boot_ends ? now + time_to_start : now;
-  for (const UnixSocket& socket : sockets) {
+  for (const kernel::UnixSocket& socket : sockets) {
     const auto client = clients.find(socket.inode);
     if (client == clients.end() || own.contains(socket.inode)) {
       continue;
@@ -73,8 +73,8 @@ bool ClientSockets::see_all(const std::vector<UnixSocket>& sockets, const std::s
   return services_.contains("quorum");
 }
 
-std::vector<Inode> ClientSockets::suspects() const {
-  std::vector<Inode> inodes;
+std::vector<kernel::Inode> ClientSockets::suspects() const {
+  std::vector<kernel::Inode> inodes;
   for (const auto& [inode, connection] : connections_) {
     if (connection.still.value_or(stuck_after) < stuck_after) {
       inodes.push_back(inode);
@@ -83,7 +83,7 @@ std::vector<Inode> ClientSockets::suspects() const {
   return inodes;
 }
 
-void ClientSockets::see(Inode inode, std::optional<std::uint32_t> unread, SteadyTime now) {
+void ClientSockets::see(kernel::Inode inode, std::optional<std::uint32_t> unread, SteadyTime now) {
   if (!unread) {
     connections_.erase(inode);
     return;
@@ -109,7 +109,7 @@ void ClientSockets::see(Inode inode, std::optional<std::uint32_t> unread, Steady
 }
 
 void ClientSockets::excuse_suspects() {
-  for (const Inode inode : suspects()) {
+  for (const kernel::Inode inode : suspects()) {
     Connection& connection = connections_.at(inode);
     connection.still.reset();
     connection.waiting = connection.waiting < stuck_after ? Duration{} : connection.waiting;
@@ -147,4 +147,4 @@ model::Clients ClientSockets::clients() const {
   return clients;
 }
 
-}  // namespace corosync_exporter::kernel
+}  // namespace corosync_exporter::clients

@@ -10,7 +10,7 @@
 
 #include "model/facts.h"
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 
 // "nodelist.node.2.ring0_addr" -> {2, "ring0_addr"}. The position does not identify a node: it
 // shifts when the nodelist changes.
@@ -38,4 +38,4 @@ struct NodelistKey {
 // breaker.
 [[nodiscard]] model::TieBreaker parse_tie_breaker(std::string_view text);
 
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config

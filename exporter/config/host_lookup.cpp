@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "watch/host_lookup.h"
+#include "config/host_lookup.h"
 
 #include <netdb.h>
 
@@ -9,7 +9,7 @@
 #include <thread>
 #include <utility>
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 namespace {
 
 HostLookup::Addresses looked_up(const std::string& host, int flags) {
@@ -64,4 +64,4 @@ std::optional<HostLookup::Addresses> HostLookup::addresses_of(const std::string&
   return host == host_ ? found_ : std::nullopt;
 }
 
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "watch/next_start.h"
+#include "config/next_start.h"
 
+#include "config/key_values.h"
 #include "model/node_list.h"
-#include "watch/key_values.h"
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 namespace {
 
-model::NextStart next_start_of(const config::File& file,
-                               const model::Shared<config::InForce>& in_force,
-                               const config::Nodes& nodes) {
+model::NextStart next_start_of(const File& file, const model::Shared<InForce>& in_force,
+                               const Nodes& nodes) {
   model::NextStart next{
       .file = file.path, .not_compared = file.unreadable, .is_pending = file.is_pending};
   if (file.is_pending) {
@@ -26,12 +25,12 @@ model::NextStart next_start_of(const config::File& file,
     next.not_compared = "what is in force is unknown until a reload succeeds";
     return next;
   }
-  const config::Keys& keys = file.parsed.keys;
+  const Keys& keys = file.parsed.keys;
   next.is_parsed = true;
   next.changes = compare(*in_force, nodes, file);
   next.nodes = listed_nodes(keys, file.dialect);
   next.listed_twice = find_listed_twice(next.nodes);
-  if (config::text_in(keys, "quorum.provider") == "corosync_votequorum") {
+  if (text_in(keys, "quorum.provider") == "corosync_votequorum") {
     next.device = device_in(keys);
     next.quorum = quorum_options(keys, next.nodes);
     next.quorum->lists_this_node = lists_this_node(*in_force, file);
@@ -41,9 +40,9 @@ model::NextStart next_start_of(const config::File& file,
 
 }  // namespace
 
-model::Shared<model::NextStart> NextStartCache::of(const std::shared_ptr<const config::File>& file,
-                                                   const model::Shared<config::InForce>& in_force,
-                                                   const config::Nodes& nodes) {
+model::Shared<model::NextStart> NextStartCache::of(const std::shared_ptr<const File>& file,
+                                                   const model::Shared<InForce>& in_force,
+                                                   const Nodes& nodes) {
   if (file != file_ || in_force != in_force_ || nodes != nodes_) {
     result_ = next_start_of(*file, in_force, nodes);
     nodes_ = nodes;
@@ -53,4 +52,4 @@ model::Shared<model::NextStart> NextStartCache::of(const std::shared_ptr<const c
   return result_;
 }
 
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config

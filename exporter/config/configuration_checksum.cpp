@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "watch/configuration_checksum.h"
+#include "config/configuration_checksum.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "watch/cmap_keys.h"
+#include "config/cmap_keys.h"
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 namespace {
 
 constexpr std::string_view runtime_prefix = "runtime.config.totem.";
@@ -19,7 +19,7 @@ constexpr std::array<std::string_view, 6> not_compared{
     "runtime.config.totem.cancel_token_hold_on_retransmit", "runtime.config.totem.knet_mtu"};
 
 // Default values, by the end of the key; from corosync.conf(5) and votequorum(5).
-constexpr std::array<std::pair<std::string_view, std::string_view>, 12> defaults{{
+constexpr std::array<std::pair<std::string_view, std::string_view>, 12> uncounted{{
     {"totem.transport", "knet"},
     {"totem.secauth", "off"},
     {"totem.crypto_model", "nss"},
@@ -37,7 +37,7 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 12> defaults
 using Values = std::map<std::string, std::string>;
 
 bool is_default(std::string_view key, std::string_view value) {
-  return std::ranges::any_of(defaults, [&](const auto& known) {
+  return std::ranges::any_of(uncounted, [&](const auto& known) {
     return key.ends_with(known.first) && value == known.second;
   });
 }
@@ -108,4 +108,4 @@ std::uint64_t checksum_of(const Values& values) {
   return (sum ^ (sum >> bits)) & ((std::uint64_t{1} << bits) - 1);
 }
 
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config

@@ -9,14 +9,14 @@
 #include <functional>
 #include <optional>
 
-#include "kernel/client_sockets.h"
+#include "base/whole_readings.h"
+#include "clients/client_sockets.h"
 #include "kernel/sock_diag.h"
 #include "model/cluster_state.h"
 #include "model/events.h"
 #include "system/event_loop.h"
-#include "watch/whole_readings.h"
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::clients {
 
 class ClientWatch {
  public:
@@ -42,11 +42,11 @@ class ClientWatch {
   const model::ClusterState& state_;
   const Report report_;
   std::optional<kernel::SockDiag> kernel_;  // empty after a failure
-  kernel::ClientSockets sockets_;
+  ClientSockets sockets_;
   Activity activity_{};
   bool was_active_ = true;
   WholeReadings whole_;
   Timer next_look_;
 };
 
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::clients

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "watch/file_watch.h"
+#include "config/file_watch.h"
 
 #include <poll.h>
 #include <sys/eventfd.h>
@@ -17,9 +17,9 @@
 
 #include "base/descriptor.h"
 #include "base/mutex.h"
-#include "watch/cmap_keys.h"
+#include "config/cmap_keys.h"
 
-namespace corosync_exporter::watch {
+namespace corosync_exporter::config {
 
 class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
  public:
@@ -40,7 +40,7 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
     }
   }
 
-  void follow(const config::Search& search) {
+  void follow(const Search& search) {
     const Lock lock{mutex_};
     search_ = search;
     eventfd_write(ordered_.get(), 1);
@@ -52,7 +52,7 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
     eventfd_write(ordered_.get(), 1);
   }
 
-  std::shared_ptr<const config::File> newest() const {
+  std::shared_ptr<const File> newest() const {
     const Lock lock{mutex_};
     return newest_;
   }
@@ -63,7 +63,7 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
     return !wake_;
   }
 
-  std::optional<config::Search> search() const {
+  std::optional<Search> search() const {
     const Lock lock{mutex_};
     return search_;
   }
@@ -74,14 +74,14 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
       return;
     }
     // The watches come before the reading that counts, so that no change is missed.
-    config::File file{.path = newest()->path};
+    File file{.path = newest()->path};
     for (bool is_first = true; is_first || file.path != watched_; is_first = false) {
       watch(file.path);
       file = read_file(*wanted);
     }
-    for (const config::Keys& node : config::nodes_in(file.parsed.keys)) {
-      for (int link = 0; link < config::most_links; ++link) {
-        if (const auto host = config::text_in(node, config::address_field(link))) {
+    for (const Keys& node : nodes_in(file.parsed.keys)) {
+      for (int link = 0; link < most_links; ++link) {
+        if (const auto host = text_in(node, address_field(link))) {
           file.hosts[*host] = {};
           file.is_pending = file.is_pending || is_host_name(*host);
         }
@@ -102,14 +102,14 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
     }
   }
 
-  void add_addresses(config::File& file) const {
+  void add_addresses(File& file) const {
     for (auto& [host, addresses] : file.hosts) {
       addresses = resolve_(host);
     }
     file.is_pending = false;
   }
 
-  void complete(config::File& file) {
+  void complete(File& file) {
     try {
       add_addresses(file);
       const Lock lock{mutex_};
@@ -135,9 +135,9 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
     watched_ = path;
   }
 
-  void publish(const config::File& file) REQUIRES(mutex_) {
+  void publish(const File& file) REQUIRES(mutex_) {
     if (file != *newest_ && wake_) {
-      newest_ = std::make_shared<const config::File>(file);
+      newest_ = std::make_shared<const File>(file);
       wake_();
     }
   }
@@ -169,11 +169,11 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
 
   mutable Mutex mutex_;
   std::function<void()> wake_ GUARDED_BY(mutex_);  // empty: the thread ends
-  std::optional<config::Search> search_ GUARDED_BY(mutex_);
+  std::optional<Search> search_ GUARDED_BY(mutex_);
   bool is_resolving_ GUARDED_BY(mutex_) = false;
   bool looks_again_ GUARDED_BY(mutex_) = false;  // once the names are resolved
-  std::shared_ptr<const config::File> newest_ GUARDED_BY(mutex_) =
-      std::make_shared<const config::File>(config::File{.is_pending = true});
+  std::shared_ptr<const File> newest_ GUARDED_BY(mutex_) = std::make_shared<const File>(File{
+      .is_pending = true});
 };
 
 FileWatch::FileWatch(std::function<void()> wake, HostLookup::Resolve resolve)
@@ -183,8 +183,8 @@ FileWatch::FileWatch(std::function<void()> wake, HostLookup::Resolve resolve)
 
 FileWatch::~FileWatch() { worker_->stop(); }
 
-void FileWatch::follow(const config::Search& search) { worker_->follow(search); }
+void FileWatch::follow(const Search& search) { worker_->follow(search); }
 
-std::shared_ptr<const config::File> FileWatch::newest() const { return worker_->newest(); }
+std::shared_ptr<const File> FileWatch::newest() const { return worker_->newest(); }
 
-}  // namespace corosync_exporter::watch
+}  // namespace corosync_exporter::config
