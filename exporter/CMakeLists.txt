@@ -63,6 +63,7 @@ add_library(config STATIC
   config/cmap_keys.cpp
   config/comparison.cpp
   config/configuration_checksum.cpp
+  config/defaults.cpp
   config/disk.cpp
   config/file.cpp
   config/file_watch.cpp
@@ -73,7 +74,9 @@ add_library(config STATIC
   config/next_start.cpp
   config/parser.cpp
   config/service.cpp
-  config/this_machine.cpp)
+  config/start_time.cpp
+  config/this_machine.cpp
+  config/validation.cpp)
 target_link_libraries(config PUBLIC model PRIVATE fmt::fmt-header-only)
 
 # The part of watch/ that needs no corosync headers.

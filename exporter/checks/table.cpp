@@ -13,13 +13,13 @@ constexpr auto table = std::to_array<Check>({
     {.name = "will_not_start",
      .severity = Severity::warning,
      .find = will_not_start,
-     .finds =
-         "Corosync will refuse corosync.conf at its next start. The finding names the line, or "
-         "the conflict: usually a quorum device beside `two_node`, `last_man_standing`, "
-         "`auto_tie_breaker` or `allow_downscale`, or one without the `votes` that "
-         "`expected_votes` or weighted nodes require. A reload only logs such a conflict.",
-     .remedy = "Correct the file, and reload, before any node restarts.",
-     .source = "corosync's `exec/coroparse.c`, `totemconfig.c` and `votequorum.c`"},
+     .finds = "Corosync will refuse corosync.conf at its next start. The finding names the line, a "
+              "name that does not resolve, or "
+              "the conflict: usually a quorum device beside `two_node`, `last_man_standing`, "
+              "`auto_tie_breaker` or `allow_downscale`, or one without the `votes` that "
+              "`expected_votes` or weighted nodes require. A reload only logs such a conflict.",
+     .remedy = "Correct the file and reload, or make the name resolve, before any node restarts.",
+     .source = "corosync's `exec/coroparse.c`, `logconfig.c`, `totemconfig.c` and `votequorum.c`"},
     {.name = "restart_changes",
      .severity = Severity::warning,
      .find = restart_changes,
@@ -27,7 +27,7 @@ constexpr auto table = std::to_array<Check>({
          "After a restart, this node would run with other settings than it does now, and "
          "perhaps stay alone. [The file differs from what is in force](#the-file-on-the-disk), "
          "or a name in it has another address now.",
-     .remedy = "Undo the change, or apply it as the finding says: with a reload, or "
+     .remedy = "Undo the change and reload, or apply it as the finding says: with a reload, or "
                "[a restart of the whole cluster](maintenance.md#a-restart-that-applies-a-setting).",
      .source = "`remove_ro_entries` in corosync's `exec/cfg.c`"},
     {.name = "node_listed_twice",

@@ -7,6 +7,8 @@
 #include <set>
 #include <utility>
 
+#include "config/cmap_keys.h"
+#include "config/defaults.h"
 #include "model/qnetd_host.h"
 
 namespace corosync_exporter::config {
@@ -26,6 +28,15 @@ std::set<std::string> names_in(const Keys& one, const Keys& other) {
 
 bool shares(const Keys& one, const Keys& other, const char* field) {
   return one.contains(field) && text_in(one, field) == text_in(other, field);
+}
+
+// The order of the entries makes no difference.
+std::vector<Keys> entries_in(const Keys& keys) {
+  std::vector<Keys> entries;
+  for (auto& [position, fields] : nodes_in(keys)) {
+    entries.push_back(std::move(fields));
+  }
+  return entries;
 }
 
 std::string label_of(const Keys& node) {
@@ -70,10 +81,9 @@ class Comparison {
     }
   }
 
-  // The order of the entries makes no difference.
   void compare_nodes() {
-    const std::vector<Keys> running = nodes_in(now_.keys);
-    std::vector<Keys> added = nodes_in(next_.parsed.keys);
+    const std::vector<Keys> running = entries_in(now_.keys);
+    std::vector<Keys> added = entries_in(next_.parsed.keys);
     const auto own_id = nodes_.self ? Value{to_string(*nodes_.self)} : std::nullopt;
     const auto is_other = [&](const Keys& node) {
       return node.contains("nodeid") && text_in(node, "nodeid") != own_id;
@@ -84,7 +94,7 @@ class Comparison {
     for (const Keys& node : running) {
       const auto same = std::ranges::find_if(added, [&](const Keys& other) {
         const bool have_ids = node.contains("nodeid") && other.contains("nodeid");
-        return shares(node, other, have_ids ? "nodeid" : "ring0_addr");
+        return node == other || shares(node, other, have_ids ? "nodeid" : "ring0_addr");
       });
       if (same != added.end()) {
         compare_node(node, *same);
@@ -144,10 +154,13 @@ class Comparison {
 
   void compare_address(std::string setting, const Value& seen, const std::string& loaded,
                        const std::string& host) {
-    const Value resolved = address_of(next_, host);
-    if (!seen && loaded == host) {
+    const bool is_looked_up = next_.hosts.contains(host);
+    const bool is_unknown = !is_looked_up && is_host_name(host);
+    const bool prevents_start = now_.dialect == Dialect::v3 && is_unresolved(next_, host);
+    if ((loaded == host && (!seen || is_unknown)) || prevents_start) {
       return;
     }
+    const Value resolved = is_looked_up ? address_of(next_, host) : host.substr(0, host.find('%'));
     const std::string now = seen.value_or(loaded);
     if (!resolved || !model::is_equal_host(now, *resolved)) {
       const std::string then =
@@ -175,10 +188,10 @@ std::vector<model::SettingChange> compare(const InForce& now, const Nodes& nodes
 }
 
 bool lists_this_node(const InForce& now, const File& next) {
-  const std::vector<Keys> nodes = nodes_in(next.parsed.keys);
+  const std::vector<Keys> nodes = entries_in(next.parsed.keys);
   const auto position = number_in(now.keys, "nodelist.local_node_pos");
   if (!position) {  // then an entry that is new may be its own
-    return !nodes.empty() && nodes != nodes_in(now.keys);
+    return !nodes.empty() && nodes != entries_in(now.keys);
   }
   const Keys own = keys_below(now.keys, node_prefix(*position));
   return std::ranges::any_of(nodes, [&](const Keys& node) {

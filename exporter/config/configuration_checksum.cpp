@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "config/cmap_keys.h"
+#include "config/defaults.h"
 
 namespace corosync_exporter::config {
 namespace {
@@ -18,28 +19,34 @@ constexpr std::array<std::string_view, 6> not_compared{
     // Corosync 3.1.1 does not have these yet, so nodes differ in them while a cluster is upgraded.
     "runtime.config.totem.cancel_token_hold_on_retransmit", "runtime.config.totem.knet_mtu"};
 
-// Default values, by the end of the key; from corosync.conf(5) and votequorum(5).
-constexpr std::array<std::pair<std::string_view, std::string_view>, 12> uncounted{{
-    {"totem.transport", "knet"},
-    {"totem.secauth", "off"},
-    {"totem.crypto_model", "nss"},
-    {"totem.crypto_cipher", "none"},
-    {"totem.crypto_hash", "none"},
-    {".knet_transport", "udp"},
-    {".quorum_votes", "1"},
-    {"quorum.two_node", "0"},
-    {"quorum.last_man_standing", "0"},
-    {"quorum.auto_tie_breaker", "0"},
-    {"quorum.auto_tie_breaker_node", "lowest"},
-    {"quorum.allow_downscale", "0"},
-}};
+using Values = Keys;
 
-using Values = std::map<std::string, std::string>;
+bool is_counted(std::string_view key) {
+  if (const auto node = parse_nodelist_key(key)) {
+    return std::ranges::count(compared_node_fields, node->field) > 0;
+  }
+  const auto is_below = [&](const char* prefix) { return key.starts_with(prefix); };
+  return std::ranges::count(compared_quorum_keys, key) > 0 ||
+         (std::ranges::any_of(compared_prefixes, is_below) && is_compared(key));
+}
 
-bool is_default(std::string_view key, std::string_view value) {
-  return std::ranges::any_of(uncounted, [&](const auto& known) {
-    return key.ends_with(known.first) && value == known.second;
-  });
+Values values_to_compare(const Keys& keys, Dialect dialect) {
+  Values values;
+  for (const auto& [key, value] : keys) {
+    if (is_counted(key) && value != default_of(keys, key, dialect) &&
+        !is_unused(keys, key, dialect)) {
+      values[key] = value;
+    }
+  }
+  if (dialect == Dialect::v2) {
+    values.try_emplace("totem.transport", "udp");
+  }
+  // Proxmox VE writes this default beside that line, and older exporters count it. So its nodes
+  // keep equal checksums while their exporters are upgraded.
+  if (text_in(keys, "totem.ip_version") == "ipv4-6") {
+    values.try_emplace("totem.link_mode", "passive");
+  }
+  return values;
 }
 
 std::string_view transport_of(const Values& values) {
@@ -85,11 +92,11 @@ bool is_compared(std::string_view key) {
            (key.starts_with(runtime_prefix) || key.ends_with(".bindnetaddr")));
 }
 
-std::uint64_t checksum_of(const Values& values) {
+std::uint64_t checksum_of(const Keys& keys, Dialect dialect) {
+  const Values values = values_to_compare(keys, dialect);
   Values compared;
   for (const auto& [key, value] : values) {
-    if (!is_default(key, value) && !is_superseded(key, values) &&
-        !is_made_by_corosync(key, values)) {
+    if (!is_superseded(key, values) && !is_made_by_corosync(key, values)) {
       compared[name_of(key, values)] = value;
     }
   }
@@ -106,6 +113,13 @@ std::uint64_t checksum_of(const Values& values) {
     sum = (sum ^ static_cast<unsigned char>(character)) * prime;
   }
   return (sum ^ (sum >> bits)) & ((std::uint64_t{1} << bits) - 1);
+}
+
+std::optional<std::uint64_t> agreed_checksum(const InForce& state, const InForce& unremembered) {
+  const std::uint64_t checksum = checksum_of(state.keys, state.dialect);
+  const bool agrees =
+      !unremembered.unknown.empty() || checksum_of(unremembered.keys, state.dialect) == checksum;
+  return state.unknown.empty() && agrees ? std::optional{checksum} : std::nullopt;
 }
 
 }  // namespace corosync_exporter::config

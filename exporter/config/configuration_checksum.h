@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // A checksum of the configuration, to compare it between nodes. The order of the lines makes no
-// difference, nor does a setting that only repeats corosync's default.
+// difference, nor does a setting that only repeats corosync's default, or one that has no effect.
 //
 // Pure.
 #pragma once
 
 #include <array>
 #include <cstdint>
-#include <map>
+#include <optional>
 #include <string>
 #include <string_view>
+
+#include "config/in_force.h"
 
 namespace corosync_exporter::config {
 
@@ -50,8 +52,12 @@ inline constexpr std::array compared_quorum_keys{"quorum.provider",
 // lack, and for secrets.
 [[nodiscard]] bool is_compared(std::string_view key);
 
-// `values`: the keys to compare, with their values as text. The result has at most 48 bits, so that
-// it fits a double.
-[[nodiscard]] std::uint64_t checksum_of(const std::map<std::string, std::string>& values);
+// The result has at most 48 bits, so that it fits a double.
+[[nodiscard]] std::uint64_t checksum_of(const Keys& keys, Dialect dialect);
+
+// Of what is in force. Two exporters on one corosync never have different ones. So it is empty if a
+// value is unknown, and also if `unremembered`, the result without memory, would have another one.
+[[nodiscard]] std::optional<std::uint64_t> agreed_checksum(const InForce& state,
+                                                           const InForce& unremembered);
 
 }  // namespace corosync_exporter::config

@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <map>
@@ -16,11 +17,14 @@
 #include "base/descriptor.h"
 #include "base/utf8.h"
 #include "config/service.h"
+#include "config/start_time.h"
 
 namespace corosync_exporter::config {
 namespace {
 
 namespace fs = std::filesystem;
+
+constexpr const char* usual_path = "/etc/corosync/corosync.conf";
 
 // Empty if the file does not exist.
 std::optional<std::string> content_of(const fs::path& path) {
@@ -52,44 +56,79 @@ std::optional<std::string> content_of(const fs::path& path) {
   return content;
 }
 
+struct Service {
+  std::string text{};
+  std::vector<fs::path> sources{};  // its files, and its directories of drop-ins
+};
+
 // In the order of systemd.unit(5): a later directory overrides an earlier one.
-std::string text_of_service(const fs::path& root) {
-  std::string text;
+Service read_service(const fs::path& root) {
+  Service service;
+  const auto read = [&](const fs::path& path) {
+    auto content = content_of(path);
+    if (content) {
+      service.sources.push_back(path);
+    }
+    return content;
+  };
   std::map<fs::path, fs::path> drop_ins;
   for (const char* const place : {"lib", "usr/lib", "run", "etc"}) {
     const fs::path directory = root / place / "systemd/system";
-    text = content_of(directory / "corosync.service").value_or(text);
+    service.text = read(directory / "corosync.service").value_or(service.text);
     std::error_code none;
     for (const auto& entry : fs::directory_iterator{directory / "corosync.service.d", none}) {
       if (entry.path().extension() == ".conf") {
         drop_ins[entry.path().filename()] = entry.path();
       }
     }
+    if (!none) {
+      service.sources.push_back(directory / "corosync.service.d");
+    }
   }
   for (const auto& [name, path] : drop_ins) {
-    text += "\n" + content_of(path).value_or("");
+    service.text += "\n" + read(path).value_or("");
   }
   // The init script of corosync 2 reads these itself.
-  std::vector<std::string> files = environment_files(text);
+  std::vector<std::string> files = environment_files(service.text);
   if (files.empty()) {
     files = {"/etc/default/corosync", "/etc/sysconfig/corosync"};
   }
   for (const fs::path path : files) {
-    text += "\n" + content_of(root / path.relative_path()).value_or("");
+    service.text += "\n" + read(root / path.relative_path()).value_or("");
   }
-  return text;
+  return service;
 }
 
-// The service's sandbox hides other processes. This is for a corosync that was started by hand.
-std::optional<std::string> file_of_process(int pid) try {
+// Empty in the sandbox of our service, which hides other processes.
+std::vector<std::string> arguments_of(int pid) try {
   std::istringstream line{content_of("/proc/" + std::to_string(pid) + "/cmdline").value_or("")};
   std::vector<std::string> arguments;
   for (std::string argument; std::getline(line, argument, '\0');) {
     arguments.push_back(argument);
   }
-  return file_among(arguments);
+  return arguments;
 } catch (const std::runtime_error&) {
-  return std::nullopt;
+  return {};
+}
+
+// The path must be that of the running corosync, too. If only its service tells which that is, the
+// service must be as old.
+bool is_file_of_start(const std::string& path, const Search& search) try {
+  const auto start = start_of_corosync(search.corosync, search.root);
+  if (!start || !is_unchanged_since(path, *start)) {
+    return false;
+  }
+  if (const auto arguments = arguments_of(search.corosync);
+      !arguments.empty() && search.dialect == Dialect::v3) {
+    return path == file_among(arguments).value_or(usual_path);
+  }
+  const Service service = read_service(search.root);
+  return path == file_of_service(service.text, search.dialect).value_or(usual_path) &&
+         std::ranges::all_of(service.sources, [&](const fs::path& source) {
+           return is_unchanged_since(source, *start);
+         });
+} catch (const std::runtime_error&) {
+  return false;
 }
 
 std::string path_of(const Search& search) {
@@ -98,18 +137,18 @@ std::string path_of(const Search& search) {
   }
   std::optional<std::string> path = search.path;
   try {
-    path = path ? path : file_of_service(text_of_service(search.root), search.dialect);
+    path = path ? path : file_of_service(read_service(search.root).text, search.dialect);
   } catch (const std::runtime_error& error) {
     throw std::runtime_error{std::string{"a file of corosync's service cannot be read: "} +
                              error.what() + "; set --corosync.config-file"};
   }
-  path = path ? path : file_of_process(search.corosync);
+  path = path ? path : file_among(arguments_of(search.corosync));  // started by hand
   if (path && !search.path &&
       (!path->starts_with('/') || path->find_first_of("$%") != std::string::npos)) {
     throw std::runtime_error{
         "it is unknown which file corosync's -c names; set --corosync.config-file"};
   }
-  return path.value_or("/etc/corosync/corosync.conf");
+  return path.value_or(usual_path);
 }
 
 }  // namespace
@@ -123,6 +162,9 @@ File read_file(const Search& search) {
     if (!content) {
       throw std::runtime_error{"the exporter sees no such file"};
     }
+    file.digest = std::hash<std::string>{}(*content);
+    // After the reading, so that a change in between counts.
+    file.origin = is_file_of_start(path, search) ? Origin::same_file : Origin::unknown;
     file.parsed = parse(*content, search.dialect);
   } catch (const std::runtime_error& error) {
     file.unreadable = error.what();

@@ -43,6 +43,7 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
   void follow(const Search& search) {
     const Lock lock{mutex_};
     search_ = search;
+    is_search_new_ = true;
     eventfd_write(ordered_.get(), 1);
   }
 
@@ -63,8 +64,11 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
     return !wake_;
   }
 
-  std::optional<Search> search() const {
+  std::optional<Search> search() {
     const Lock lock{mutex_};
+    if (std::exchange(is_search_new_, false)) {
+      first_text_ = {};
+    }
     return search_;
   }
 
@@ -79,13 +83,10 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
       watch(file.path);
       file = read_file(*wanted);
     }
-    for (const Keys& node : nodes_in(file.parsed.keys)) {
-      for (int link = 0; link < most_links; ++link) {
-        if (const auto host = text_in(node, address_field(link))) {
-          file.hosts[*host] = {};
-          file.is_pending = file.is_pending || is_host_name(*host);
-        }
-      }
+    file.origin = first_text_.origin_of(file);
+    for (const Address& address : addresses_in(file.parsed.keys)) {
+      file.hosts[address.host] = {};
+      file.is_pending = file.is_pending || is_host_name(address.host);
     }
     if (!file.is_pending) {
       add_addresses(file);  // without names, at once
@@ -166,10 +167,12 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
   const Descriptor events_{inotify_init1(IN_CLOEXEC | IN_NONBLOCK)};
   std::string watched_;
   bool is_watched_ = false;
+  FirstText first_text_;
 
   mutable Mutex mutex_;
   std::function<void()> wake_ GUARDED_BY(mutex_);  // empty: the thread ends
   std::optional<Search> search_ GUARDED_BY(mutex_);
+  bool is_search_new_ GUARDED_BY(mutex_) = false;
   bool is_resolving_ GUARDED_BY(mutex_) = false;
   bool looks_again_ GUARDED_BY(mutex_) = false;  // once the names are resolved
   std::shared_ptr<const File> newest_ GUARDED_BY(mutex_) = std::make_shared<const File>(File{

@@ -24,7 +24,7 @@ class FileWatch {
   FileWatch(FileWatch&&) = delete;
   FileWatch& operator=(FileWatch&&) = delete;
 
-  // Reads nothing before the first call.
+  // Call it for each new connection to corosync. It reads nothing before the first call.
   void follow(const Search& search);
 
   // Never null.

@@ -6,7 +6,8 @@
 #include <cstdlib>
 #include <utility>
 
-#include "base/parse_number.h"
+#include "config/defaults.h"
+#include "model/qnetd_host.h"
 
 namespace corosync_exporter::config {
 namespace {
@@ -57,20 +58,16 @@ constexpr auto of_crypto = std::to_array<string_view>(
 constexpr auto of_votequorums_start = std::to_array<string_view>(
     {"provider", "wait_for_all", "last_man_standing", "last_man_standing_window",
      "auto_tie_breaker", "auto_tie_breaker_node", "allow_downscale", "expected_votes_tracking"});
+// remove_ro_entries in exec/cfg.c. A reload can delete these from cmap, but cannot set them.
+constexpr auto refused_by_reloads = std::to_array<string_view>(
+    {"version", "ip_version", "rrp_mode", "netmtu", "transport", "cluster_name", "provider"});
 // These reach cmap with a reload, and nothing shows whether they act.
 constexpr auto unobservable = std::to_array<string_view>(
     {"link_mode", "ttl", "last_man_standing_window", "expected_votes_tracking"});
 
-string_view name_in(string_view key) { return key.substr(key.rfind('.') + 1); }
-
 template <class Names>
 bool has_name(string_view key, const Names& names) {
   return std::ranges::find(names, name_in(key)) != names.end();
-}
-
-std::optional<int> link_of(string_view key) {
-  constexpr string_view prefix = "totem.interface.";
-  return key.starts_with(prefix) ? parse_number<int>(key.substr(prefix.size(), 1)) : std::nullopt;
 }
 
 std::string transport_of(const InForce& state) {
@@ -129,37 +126,56 @@ void correct_transport(InForce& state, const Observed& observed) {
 
 void correct_group(InForce& state, const std::string& prefix,
                    const std::vector<kernel::UdpSocket>& groups) {
-  const auto is_configured = [&](const kernel::UdpSocket& group) {
-    return group.address == value_of(state.keys, prefix + "mcastaddr", state.dialect) &&
-           std::to_string(group.port) == value_of(state.keys, prefix + "mcastport", state.dialect);
+  const auto value = [&](const char* name) {
+    return value_of(state.keys, prefix + name, state.dialect).value_or("");
   };
+  const auto is_configured = [&](const kernel::UdpSocket& group) {
+    const std::string address =
+        value("broadcast") == "yes" ? "255.255.255.255" : value("mcastaddr");
+    return model::is_equal_host(group.address, address) &&
+           std::to_string(group.port) == value("mcastport");
+  };
+  if (groups.empty() || std::ranges::any_of(groups, is_configured)) {
+    return;
+  }
   if (groups.size() == 1) {
+    set(state, prefix + "broadcast", groups.front().address == "255.255.255.255" ? "yes" : "no");
     set(state, prefix + "mcastaddr", groups.front().address);
     set(state, prefix + "mcastport", std::to_string(groups.front().port));
-  } else if (!groups.empty() && std::ranges::none_of(groups, is_configured)) {
+  } else {
     set_unknown(state, prefix + "mcastaddr");
   }
 }
 
-// The kernel does not say whose a port is. So the configured one holds while anybody has it.
-void correct_port(InForce& state, const std::string& prefix, const std::string& address,
+// The kernel does not say whose a port is. So one that corosync may have holds while anybody has
+// it.
+void correct_port(InForce& state, int link, const std::string& address,
                   const std::vector<kernel::UdpSocket>& bound) {
+  const std::string prefix = link_prefix(link);
   const std::string key = prefix + "mcastport";
+  const auto loaded = value_of(state.loaded, key, state.dialect);
+  // Knet binds a port only for its first peer, and takes the one that is loaded then.
+  if (transport_of(state) == "knet" && addresses_on(state.loaded, link) == 1) {
+    set(state, key, loaded.value_or(""));
+    return;
+  }
   std::set<std::optional<std::string>> ports;
   for (const kernel::UdpSocket& socket : bound) {
-    if (socket.address == address) {
+    if (model::is_equal_host(socket.address, address)) {
       ports.insert(std::to_string(socket.port));
     }
   }
-  if (ports.empty() || ports.contains(value_of(state.keys, key, state.dialect)) ||
-      text_in(state.keys, prefix + "knet_transport") == "sctp") {
+  if (ports.empty() || text_in(state.keys, prefix + "knet_transport") == "sctp") {
     return;
   }
-  if (ports.contains(value_of({}, key, state.dialect))) {
-    state.keys.erase(key);
-  } else {
-    set_unknown(state, key);
+  for (const auto& port : {value_of(state.keys, key, state.dialect), loaded,
+                           default_of(state.keys, key, state.dialect)}) {
+    if (ports.contains(port)) {
+      set(state, key, *port);
+      return;
+    }
   }
+  set_unknown(state, key);
 }
 
 void correct_flags(InForce& state, const model::Votes& votes, bool is_tie_breaker_due) {
@@ -174,8 +190,9 @@ void correct_flags(InForce& state, const model::Votes& votes, bool is_tie_breake
   if (votes.auto_tie_breaker || is_tie_breaker_due) {
     correct("quorum.auto_tie_breaker", votes.auto_tie_breaker);
   }
-  // Corosync 2 keeps what two_node implied at its start, which does no harm.
-  if (state.dialect == Dialect::v3 || state.keys.contains("quorum.wait_for_all")) {
+  // An older corosync 2 keeps what two_node implied at its start, which does no harm.
+  if (state.dialect == Dialect::v3 || state.keys.contains("quorum.wait_for_all") ||
+      state.loaded.contains("quorum.wait_for_all")) {
     correct("quorum.wait_for_all", votes.wait_for_all);
   }
 }
@@ -195,6 +212,12 @@ bool is_reloadable(const InForce& state, const Keys& next, string_view key) {
          (is_knet && state.reloads_crypto && has_name(key, of_crypto));
 }
 
+bool is_settable(string_view key) {
+  return (key.starts_with("totem.") && has_name(key, reloaded_in_totem)) ||
+         key == "quorum.expected_votes" || key == "quorum.two_node" || key == "quorum.votes" ||
+         key.starts_with("quorum.device.");
+}
+
 bool has_same_effect(const InForce& state, const Keys& next, string_view key) {
   const auto now = value_of(state.keys, key, state.dialect);
   const auto then = value_of(next, key, state.dialect);
@@ -202,23 +225,24 @@ bool has_same_effect(const InForce& state, const Keys& next, string_view key) {
   if (name == "ip_dscp") {
     return dscp_of(now.value_or("0")) == dscp_of(then.value_or("0"));
   }
-  // With a node list, corosync writes bindnetaddr itself.
-  const bool is_unused = (name == "mcastaddr" && transport_of(state) != "udp") ||
-                         (name == "bindnetaddr" && next.contains("nodelist.node.0.ring0_addr"));
-  const bool follows_two_node =
-      name == "wait_for_all" && !state.keys.contains(key) && !next.contains(key);
+  if (name == "mcastaddr" && now && then && model::is_equal_host(*now, *then)) {
+    return true;
+  }
   // secauth counts through the cipher and the hash. Only pcs reads cluster_uuid.
-  constexpr auto harmless = std::to_array<string_view>(
-      {"secauth", "cluster_uuid", "local_node_pos", "linknumber", "ringnumber"});
-  return now == then || is_unused || follows_two_node || has_name(key, harmless);
+  constexpr auto harmless =
+      std::to_array<string_view>({"secauth", "cluster_uuid", "local_node_pos"});
+  return now == then || has_name(key, harmless) || is_unused(state.keys, key, state.dialect) ||
+         is_unused(next, key, state.dialect);
 }
 
 InForce after_loading(InForce state, const Keys& loaded) {
+  state.loaded = loaded;
   if (state.keys.empty()) {
     state.keys = loaded;
     for (const auto& [key, value] : loaded) {
       if (!state.has_seen_start && has_name(key, unobservable) &&
-          value != value_of({}, key, state.dialect)) {
+          value != default_of(loaded, key, state.dialect) &&
+          !is_unused(loaded, key, state.dialect)) {
         state.unknown.insert(key);
       }
     }
@@ -255,20 +279,36 @@ InForce corrected(InForce state, const Observed& observed) {
     if (transport == "udp" && has_link(state.keys, link) && !state.has_seen_start) {
       correct_group(state, link_prefix(link), groups_among(*observed.bound));
     } else if (transport != "udp" && address != observed.own_addresses.end()) {
-      correct_port(state, link_prefix(link), address->second, *observed.bound);
+      correct_port(state, link, address->second, *observed.bound);
     }
   }
-  if (observed.votes && !state.has_seen_start) {
+  if (observed.votes) {
     correct_flags(state, *observed.votes, observed.is_tie_breaker_due);
   }
-  // A start of corosync 2 writes these for any transport, and a reload deletes them.
-  for (int link = 0; state.dialect == Dialect::v2 && has_link(state.keys, link); ++link) {
-    for (const std::string& key :
-         {link_prefix(link) + "mcastaddr", link_prefix(link) + "mcastport"}) {
-      state.keys.emplace(key, value_of(state.keys, key, state.dialect).value_or(""));
+  return state;
+}
+
+InForce without_memory(const InForce& state) {
+  return after_loading({.dialect = state.dialect,
+                        .reloads_crypto = state.reloads_crypto,
+                        .has_seen_start = !state.was_reloaded,
+                        .was_reloaded = state.was_reloaded},
+                       state.loaded);
+}
+
+bool awaits_observation(const InForce& state) {
+  return !std::ranges::all_of(state.unknown,
+                              [](string_view key) { return has_name(key, unobservable); });
+}
+
+Keys last_file(const InForce& state) {
+  Keys keys = state.loaded;
+  for (const auto& [key, value] : state.keys) {
+    if (has_name(key, refused_by_reloads) || (!state.reloads_crypto && has_name(key, of_crypto))) {
+      keys.emplace(key, value);
     }
   }
-  return state;
+  return keys;
 }
 
 }  // namespace corosync_exporter::config

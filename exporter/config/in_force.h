@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What corosync runs with. After a reload, cmap has what corosync was told: it also takes settings
-// that act only at a start, and it loses those whose lines were removed. So this keeps what it saw
-// before the reload, and corrects what it can observe.
+// that act only at a start, and it loses those whose lines were removed.
+//
+// So `after_loading` remembers the values from before a reload, and `corrected` overrules them with
+// what can be observed. A corrected state is never remembered, so no observation outlasts the next.
 //
 // Pure. Threads: a plain value, for one run of corosync.
 #pragma once
@@ -22,7 +24,9 @@ struct InForce {
   Dialect dialect = Dialect::v3;
   bool reloads_crypto = false;  // corosync 3.1 does, with knet
   Keys keys{};
+  Keys loaded{};                // as cmap has them
   bool has_seen_start = false;  // the first keys were from before any reload
+  bool was_reloaded = false;
   // Keys that have a value from an unseen reload or none at all, and cannot be observed.
   std::set<std::string> unknown{};
   bool operator==(const InForce&) const = default;
@@ -41,9 +45,18 @@ struct Observed {
 [[nodiscard]] InForce after_loading(InForce state, const Keys& loaded);
 // Only needed after a reload.
 [[nodiscard]] InForce corrected(InForce state, const Observed& observed);
+// What an exporter would find that starts now, before it observes.
+[[nodiscard]] InForce without_memory(const InForce& state);
+// Whether a later observation may tell what is unknown.
+[[nodiscard]] bool awaits_observation(const InForce& state);
+
+// The keys of the file that corosync has last loaded, as far as cmap shows them.
+[[nodiscard]] Keys last_file(const InForce& state);
 
 // Whether a reload puts `next`'s value of the key into force.
 [[nodiscard]] bool is_reloadable(const InForce& state, const Keys& next, std::string_view key);
+// Whether corosync-cmapctl can put a new value into force.
+[[nodiscard]] bool is_settable(std::string_view key);
 // Whether the key has the same effect in both.
 [[nodiscard]] bool has_same_effect(const InForce& state, const Keys& next, std::string_view key);
 

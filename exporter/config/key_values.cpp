@@ -3,10 +3,12 @@
 
 #include <arpa/inet.h>
 
+#include <iterator>
 #include <string>
 #include <utility>
 
 #include "config/cmap_keys.h"
+#include "config/defaults.h"
 
 namespace corosync_exporter::config {
 
@@ -39,7 +41,7 @@ std::optional<NodeId> id_of(const Keys& node, const Keys& keys, Dialect dialect)
 
 std::vector<ListedNode> listed_nodes(const Keys& keys, Dialect dialect) {
   std::vector<ListedNode> nodes;
-  for (const Keys& fields : nodes_in(keys)) {
+  for (const auto& [position, fields] : nodes_in(keys)) {
     ListedNode node{.id = id_of(fields, keys, dialect),
                     .name = text_in(fields, "name").value_or("")};
     for (LinkNumber link = 0; link < most_links; ++link) {
@@ -54,8 +56,9 @@ std::vector<ListedNode> listed_nodes(const Keys& keys, Dialect dialect) {
 
 std::map<NodeId, NodeConfiguration> configured_nodes(const Keys& keys, Dialect dialect) {
   std::map<NodeId, NodeConfiguration> nodes;
-  for (std::size_t position = 0; const ListedNode& listed : listed_nodes(keys, dialect)) {
-    const std::string prefix = node_prefix(position++);
+  const auto entries = nodes_in(keys);
+  for (auto entry = entries.begin(); const ListedNode& listed : listed_nodes(keys, dialect)) {
+    const Keys& fields = (entry++)->second;
     if (!listed.id && dialect == Dialect::v2) {
       return {};
     }
@@ -63,16 +66,34 @@ std::map<NodeId, NodeConfiguration> configured_nodes(const Keys& keys, Dialect d
       NodeConfiguration& node = nodes[*listed.id];
       // Prometheus would drop an empty label.
       node = {.name = listed.name.empty()
-                          ? text_in(keys, prefix + "ring0_addr").value_or(to_string(*listed.id))
+                          ? text_in(fields, "ring0_addr").value_or(to_string(*listed.id))
                           : listed.name,
               .configured = true,
-              .votes = votes_in(keys, prefix + "quorum_votes").value_or(1)};
+              .votes = votes_in(fields, "quorum_votes").value_or(1)};
       for (const ListedLink& link : listed.links) {
         node.addresses.push_back(link.configured);
       }
     }
   }
   return nodes;
+}
+
+std::optional<std::size_t> own_entry(const Keys& keys) {
+  const auto entries = nodes_in(keys);
+  const auto position = number_in(keys, "nodelist.local_node_pos");
+  const auto own = position ? entries.find(*position) : entries.end();
+  return own != entries.end()
+             ? std::optional{static_cast<std::size_t>(std::distance(entries.begin(), own))}
+             : std::nullopt;
+}
+
+// All nodes have the same links (totem_config_validate). Only knet has several in corosync 3.
+std::optional<std::uint32_t> link_count(const Keys& keys, bool is_one_at_most) {
+  std::uint32_t links = 0;
+  for (int link = 0; link < most_links; ++link) {
+    links += has_link(keys, link) ? 1 : 0;
+  }
+  return links > 0 ? std::optional{is_one_at_most ? 1 : links} : std::nullopt;
 }
 
 // The keys and defaults of votequorum_readconfig in votequorum.c.
@@ -86,9 +107,8 @@ QuorumOptions quorum_options(const Keys& keys, const std::vector<ListedNode>& no
                         .allow_downscale = is_on("quorum.allow_downscale"),
                         .has_device = device_in(keys).has_value(),
                         .device_votes = votes_in(keys, "quorum.device.votes")};
-  for (std::size_t position = 0; position < nodes.size(); ++position) {
-    options.node_votes.push_back(
-        votes_in(keys, node_prefix(position) + "quorum_votes").value_or(1));
+  for (const auto& [position, fields] : nodes_in(keys)) {
+    options.node_votes.push_back(votes_in(fields, "quorum_votes").value_or(1));
   }
   if (is_on("quorum.expected_votes")) {
     options.expected_votes = votes_in(keys, "quorum.expected_votes");

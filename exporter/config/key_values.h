@@ -19,6 +19,9 @@ namespace corosync_exporter::config {
 // would never count as missing.
 [[nodiscard]] std::map<model::NodeId, model::NodeConfiguration> configured_nodes(const Keys& keys,
                                                                                  Dialect dialect);
+// This node's index in listed_nodes. Only cmap has it.
+[[nodiscard]] std::optional<std::size_t> own_entry(const Keys& keys);
+[[nodiscard]] std::optional<std::uint32_t> link_count(const Keys& keys, bool is_one_at_most);
 
 [[nodiscard]] model::QuorumOptions quorum_options(const Keys& keys,
                                                   const std::vector<model::ListedNode>& nodes);

@@ -34,18 +34,29 @@ inline constexpr int most_links = 8;
 // "ring1_addr"
 [[nodiscard]] std::string address_field(int link);
 
+// "mcastport" and 1, of "totem.interface.1.mcastport"
+[[nodiscard]] std::string_view name_in(std::string_view key);
+[[nodiscard]] std::optional<int> link_of(std::string_view key);
+
 // The keys with this prefix, without it.
 [[nodiscard]] Keys keys_below(const Keys& keys, std::string_view prefix);
-// The fields of each entry of the node list.
-[[nodiscard]] std::vector<Keys> nodes_in(const Keys& keys);
+// The fields of each entry of the node list, by its position. An empty `node { }` is no entry, but
+// takes a position.
+[[nodiscard]] std::map<std::size_t, Keys> nodes_in(const Keys& keys);
+
+// The order of the deprecated sections `member` has no effect, and corosync reverses it.
+void sort_members(Keys& keys);
+
+// A ringN_addr of the node list.
+struct Address {
+  std::string key{};
+  std::size_t position = 0;
+  int link = 0;
+  std::string host{};
+};
+[[nodiscard]] std::vector<Address> addresses_in(const Keys& keys);
+[[nodiscard]] std::size_t addresses_on(const Keys& keys, int link);
 // Whether the node list has addresses for the link. Corosync 2 may have only its network.
 [[nodiscard]] bool has_link(const Keys& keys, int link);
-
-// The milliseconds that corosync adds to the token timeout for each node after the second.
-[[nodiscard]] std::uint64_t added_to_token(const Keys& keys, std::size_t nodes);
-
-// The value, or else corosync's default if that is known.
-[[nodiscard]] std::optional<std::string> value_of(const Keys& keys, std::string_view key,
-                                                  Dialect dialect);
 
 }  // namespace corosync_exporter::config

@@ -1,50 +1,108 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "config/next_start.h"
 
+#include <algorithm>
+#include <utility>
+
+#include "base/utf8.h"
 #include "config/key_values.h"
+#include "config/validation.h"
 #include "model/node_list.h"
 
 namespace corosync_exporter::config {
 namespace {
 
-model::NextStart next_start_of(const File& file, const model::Shared<InForce>& in_force,
-                               const Nodes& nodes) {
+using Changes = std::vector<model::SettingChange>;
+
+File with_keys(const File& file, Keys keys) {
+  return {.dialect = file.dialect, .parsed = {.keys = std::move(keys)}, .hosts = file.hosts};
+}
+
+// Corosync 2 starts without the address, so for it the comparison has the difference.
+void look_for_unresolved(const File& file, model::NextStart& next) {
+  constexpr std::size_t longest_host_name = 253;
+  for (const Address& address : addresses_in(file.parsed.keys)) {
+    if (is_unresolved(file, address.host)) {
+      next.unresolved = shortened(address.host, longest_host_name);
+      if (file.dialect == Dialect::v3) {
+        next.error = {.line = line_of(file.parsed, address.key),
+                      .reason = "the name " + next.unresolved + " does not resolve"};
+      }
+      return;
+    }
+  }
+}
+
+// With the file of the start. If it differs only in what corosync-cmapctl can set, that has
+// happened. Any other difference shows that we misread the file.
+Changes changes_since_start(const InForce& in_force, const Nodes& nodes, const File& file) {
+  Changes observed = compare(in_force, nodes, with_keys(file, in_force.keys));
+  Changes all = compare(in_force, nodes, file);
+  const auto is_real = [&](const model::SettingChange& change) {
+    return is_settable(change.setting) || std::ranges::count(observed, change) > 0;
+  };
+  return std::ranges::all_of(all, is_real) ? all : observed;
+}
+
+void describe(const InForce& in_force, const File& file, model::NextStart& next) {
+  const Keys& keys = file.parsed.keys;
+  next.is_parsed = true;
+  next.nodes = listed_nodes(keys, file.dialect);
+  next.listed_twice = find_listed_twice(next.nodes);
+  if (file.origin == Origin::unknown && text_in(keys, "quorum.provider") == "corosync_votequorum") {
+    next.device = device_in(keys);
+    next.quorum = quorum_options(keys, next.nodes);
+    next.quorum->lists_this_node = lists_this_node(in_force, file);
+  }
+}
+
+}  // namespace
+
+model::NextStart next_start_of(const File& file, const InForce* in_force, const Nodes& nodes) {
   model::NextStart next{
       .file = file.path, .not_compared = file.unreadable, .is_pending = file.is_pending};
   if (file.is_pending) {
     next.not_compared = "the disk or a name server has not answered yet";
-  }
-  if (!next.not_compared.empty()) {
     return next;
   }
-  next.error = error_in(file);
+  const Keys none;
+  const Keys& loaded = in_force != nullptr ? in_force->loaded : none;
+  const bool has_started = file.origin != Origin::unknown;
+  if (auto error = parse_error_in(file, loaded); error && !has_started) {
+    next.error = std::move(error);
+    return next;
+  }
   if (file.parsed.error) {
+    next.not_compared = "corosync has started with it, but its syntax is unknown to the exporter";
+  }
+  if (next.not_compared.empty() && !has_started) {
+    next.error = start_error_in(file, loaded);
+  }
+  look_for_unresolved(file, next);
+  if (in_force == nullptr) {
+    if (next.not_compared.empty()) {
+      next.not_compared = "what is in force is unknown until a reload succeeds";
+    }
     return next;
   }
-  if (!in_force) {
-    next.not_compared = "what is in force is unknown until a reload succeeds";
+  const bool is_in_force =
+      file.origin == Origin::same_file || (has_started && !in_force->was_reloaded);
+  if (!next.not_compared.empty()) {
+    next.changes = compare(*in_force, nodes,
+                           with_keys(file, is_in_force ? in_force->keys : last_file(*in_force)));
     return next;
   }
-  const Keys& keys = file.parsed.keys;
-  next.is_parsed = true;
-  next.changes = compare(*in_force, nodes, file);
-  next.nodes = listed_nodes(keys, file.dialect);
-  next.listed_twice = find_listed_twice(next.nodes);
-  if (text_in(keys, "quorum.provider") == "corosync_votequorum") {
-    next.device = device_in(keys);
-    next.quorum = quorum_options(keys, next.nodes);
-    next.quorum->lists_this_node = lists_this_node(*in_force, file);
-  }
+  next.changes =
+      is_in_force ? changes_since_start(*in_force, nodes, file) : compare(*in_force, nodes, file);
+  describe(*in_force, file, next);
   return next;
 }
-
-}  // namespace
 
 model::Shared<model::NextStart> NextStartCache::of(const std::shared_ptr<const File>& file,
                                                    const model::Shared<InForce>& in_force,
                                                    const Nodes& nodes) {
   if (file != file_ || in_force != in_force_ || nodes != nodes_) {
-    result_ = next_start_of(*file, in_force, nodes);
+    result_ = next_start_of(*file, in_force ? &*in_force : nullptr, nodes);
     nodes_ = nodes;
     file_ = file;
   }

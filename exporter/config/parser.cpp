@@ -82,8 +82,6 @@ constexpr auto choices = std::to_array<Choices>({
     {"totem.crypto_cipher", "none aes256 aes192 aes128 3des", "none aes256 aes192 aes128"},
     {"totem.crypto_hash", "none md5 sha1 sha256 sha384 sha512",
      "none md5 sha1 sha256 sha384 sha512"},
-    {"logging.to_syslog", "yes no on off", "yes no on off"},
-    {"logging.debug", "on off trace", "on off trace"},
     {"qb.ipc_type", "native shm socket", ""},
     {"system.qb_ipc_type", "", "native shm socket"},
     {"system.sched_rr", "", "yes no"},
@@ -120,6 +118,7 @@ class Parser {
     } catch (const Refused& refused) {
       parsed_.error = {.line = line_, .reason = refused.what()};
     }
+    sort_members(parsed_.keys);
     return std::move(parsed_);
   }
 
@@ -213,10 +212,24 @@ class Parser {
       ++node_;
     } else if (section() == "logging.logger_subsys") {
       need(held_.contains("subsys"), "subsys");
+      store_logging();
     } else if (section() == "logging.logging_daemon") {
       need(held_.contains("name"), "name");
+      if (held_.at("name").first == "corosync") {
+        store_logging();
+      }
     }
     open_.pop_back();
+  }
+
+  void store_logging() {
+    const auto subsystem = held_.find("subsys");
+    const std::string prefix =
+        subsystem != held_.end() ? fmt::format("logging.logger_subsys.{}.", subsystem->second.first)
+                                 : "logging.";
+    for (const auto& [name, held] : held_) {
+      store(prefix + name, held.first, held.second);
+    }
   }
 
   void set(string_view name, std::string value) {
@@ -244,8 +257,7 @@ class Parser {
   }
 
   // A number as cmap would show it.
-  [[nodiscard]] std::string checked(const std::string& key, string_view name,
-                                    std::string value) const {
+  [[nodiscard]] std::string checked(const std::string& key, string_view name, std::string value) {
     if (key == "totem.config_version") {
       if (const auto version = whole_number(value, std::strtoull)) {
         return std::to_string(*version);
@@ -267,7 +279,9 @@ class Parser {
     if (row != choices.end() && !open_.empty()) {
       if (const string_view allowed = is_v3_ ? row->in_v3 : row->in_v2;
           !allowed.empty() && !is_among(value, allowed)) {
-        throw Refused{fmt::format("{} must be one of: {}", key, allowed)};
+        const model::FileError error{.line = line_,
+                                     .reason = fmt::format("{} must be one of: {}", key, allowed)};
+        parsed_.unknown_choices.try_emplace(key, UnknownChoice{.value = value, .error = error});
       }
     }
     return value;
@@ -289,6 +303,9 @@ class Parser {
                         "totem. nodelist. quorum.")) {
       parsed_.keys[key] = concealed(key, valid_utf8(value));
       parsed_.lines[key] = line;
+    } else if (key.starts_with("logging.")) {
+      parsed_.logging[key] = value;
+      parsed_.lines[key] = line;
     }
   }
 
@@ -307,5 +324,10 @@ class Parser {
 }  // namespace
 
 Parsed parse(string_view text, Dialect dialect) { return Parser{dialect}.parse(text); }
+
+std::size_t line_of(const Parsed& parsed, const std::string& key) {
+  const auto line = parsed.lines.find(key);
+  return line != parsed.lines.end() ? line->second : 0;
+}
 
 }  // namespace corosync_exporter::config

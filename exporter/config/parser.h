@@ -16,13 +16,25 @@
 
 namespace corosync_exporter::config {
 
+// A value that is not among those known here, such as a cipher. A newer corosync may know it.
+struct UnknownChoice {
+  std::string value{};
+  model::FileError error{};
+  bool operator==(const UnknownChoice&) const = default;
+};
+
 struct Parsed {
   Keys keys{};                                 // only those before an error
+  Keys logging{};                              // the same, of that section
   std::map<std::string, std::size_t> lines{};  // of each key
   std::optional<model::FileError> error{};
+  std::map<std::string, UnknownChoice> unknown_choices{};  // the first of each key
   bool operator==(const Parsed&) const = default;
 };
 
 [[nodiscard]] Parsed parse(std::string_view text, Dialect dialect);
+
+// 0 if the file lacks the key.
+[[nodiscard]] std::size_t line_of(const Parsed& parsed, const std::string& key);
 
 }  // namespace corosync_exporter::config

@@ -481,7 +481,8 @@ inline constexpr auto totem_table = std::to_array<Description>({
      .help =
          "Checksum of the active configuration; nodes with the same configuration have the same.",
      .more = "It covers `totem`, `nodelist` and `quorum`, without secrets and the settings of "
-             "single nodes. Order and written defaults do not matter."},
+             "single nodes. Order, written defaults and unused settings do not matter. It is "
+             "absent while [a setting is unknown](checks.md#after-a-reload)."},
     {.name = "corosync_config_last_reload_successful",
      .lifetime = Lifetime::reading,
      .help = "Whether corosync could apply corosync.conf when it last reloaded it.",

@@ -13,6 +13,11 @@ std::string error_of(const NextStart& next) {
          error.reason;
 }
 
+std::string not_compared_in_words(const NextStart& next) {
+  return (next.file.empty() ? "corosync.conf" : next.file) +
+         " was not compared with what is in force: " + next.not_compared;
+}
+
 std::string changes_of(const NextStart& next) {
   constexpr std::size_t most = 4;
   constexpr std::size_t most_bytes = 96;

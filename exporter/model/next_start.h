@@ -31,8 +31,11 @@ struct NextStart {
   std::string not_compared{};  // why not
   bool is_pending = false;     // it will be compared
   std::optional<FileError> error{};
+  std::string unresolved{};  // the first name in its node list that has no address
+  // If it was not compared, those between what corosync has loaded and what is in force.
   std::vector<SettingChange> changes{};
-  // If the file could be parsed; `quorum` only if it has a provider:
+  // If the file could be parsed; `quorum` only if it has a provider, and corosync has not started
+  // with it:
   bool is_parsed = false;
   std::optional<QuorumOptions> quorum{};
   std::optional<DeviceConfiguration> device{};
@@ -44,6 +47,8 @@ struct NextStart {
 // Clauses with text of the file:
 // "line 7 of /etc/corosync/corosync.conf: totem.version must be 2". REQUIRES: it has an error.
 [[nodiscard]] std::string error_of(const NextStart& next);
+// "/etc/corosync/corosync.conf was not compared with what is in force: Permission denied"
+[[nodiscard]] std::string not_compared_in_words(const NextStart& next);
 // totem.transport from "udpu" to "knet", and 2 more
 [[nodiscard]] std::string changes_of(const NextStart& next);
 

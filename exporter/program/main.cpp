@@ -302,8 +302,13 @@ int print_may_stop(const Options& options, const Logger& log) try {
     std::string notes;
     try {
       foretold = foretell(view, names, model::Stop::clean);
-      for (const std::string& note : status::in_words(concerns_about(view, names, now))) {
+      const model::Concerns concerns = concerns_about(view, names, now);
+      for (const std::string& note : status::in_words(concerns)) {
         notes += "; note: " + note;
+      }
+      if (const auto& next = concerns.next_start;
+          next && !next->not_compared.empty() && !next->is_pending) {
+        notes += "; " + not_compared_in_words(*next);
       }
     } catch (const model::NoSuchMember& error) {
       complain(UsageError{std::string{"--may-stop: "} + error.what()});

@@ -50,6 +50,9 @@ Json answer_object(const model::Answer& answer, const model::View& view) {
   }
   if (const auto& next = answer.concerns.next_start) {
     object["config_file"] = next->file;
+    if (!next->not_compared.empty()) {
+      object["not_compared"] = next->not_compared;
+    }
   }
   const model::Membership* const membership = view.membership();
   const auto& cluster = view.state().info;

@@ -11,6 +11,7 @@
 
 #include "config/cmap_keys.h"
 #include "config/configuration_checksum.h"
+#include "config/defaults.h"
 #include "config/key_values.h"
 #include "model/node_list.h"
 #include "watch/corosync2_keys.h"
@@ -53,22 +54,6 @@ NodeConfiguration read_unlisted_node(CmapReader& cmap, Generation generation, No
     return {.name = to_string(id)};
   }
   return {.name = std::string{*address}, .addresses = {std::string{*address}}};
-}
-
-std::uint64_t checksum_in(const config::InForce& in_force) {
-  std::map<std::string, std::string> values{
-      {"totem.transport", value_of({}, "totem.transport", in_force.dialect).value_or("")}};
-  for (const auto& [key, value] : in_force.keys) {
-    const auto node = config::parse_nodelist_key(key);
-    const auto is_below = [name = key](const char* prefix) { return name.starts_with(prefix); };
-    if (node ? std::ranges::count(config::compared_node_fields, node->field) > 0
-             : std::ranges::count(config::compared_quorum_keys, key) > 0 ||
-                   (std::ranges::any_of(config::compared_prefixes, is_below) &&
-                    config::is_compared(key))) {
-      values[key] = value;
-    }
-  }
-  return config::checksum_of(values);
 }
 
 // Unknown before the first reload. Corosync does not answer during a reload, so no reading can see
@@ -127,32 +112,17 @@ std::optional<milliseconds> timeout_in(const Keys& keys, std::string_view key) {
   return count ? std::optional{milliseconds{*count}} : std::nullopt;
 }
 
-// Without the line, it is the default of this version: the timeout in force, less what corosync has
-// added for each node after the second (totem_volatile_config_read in totemconfig.c).
-std::optional<milliseconds> configured_token(const Keys& keys,
-                                             const RunningConfiguration& running) {
-  if (const auto token = timeout_in(keys, "totem.token"); token || !running.token_timeout) {
-    return token;
-  }
-  const milliseconds added{config::added_to_token(keys, running.nodes.size())};
-  return *running.token_timeout - added;
-}
-
-// All nodes have the same links (totem_config_validate). Only knet has several in corosync 3.
-std::optional<std::uint32_t> link_count(const Keys& keys, bool is_one_at_most) {
-  std::uint32_t links = 0;
-  for (int link = 0; link < config::most_links; ++link) {
-    links += config::has_link(keys, link) ? 1 : 0;
-  }
-  return links > 0 ? std::optional{is_one_at_most ? 1 : links} : std::nullopt;
-}
-
+// Knet knows the present address of a name; the first join may have been on other links.
 config::Observed observed_with(const Observe& observe, const QuorumOptions& options,
                                const ListedNode* self) {
   config::Observed observed = observe ? observe() : config::Observed{};
   observed.is_tie_breaker_due = starts_with_tie_breaker(options);
   for (const ListedLink& link : self != nullptr ? self->links : std::vector<ListedLink>{}) {
-    observed.own_addresses[link.number] = link.resolved.empty() ? link.configured : link.resolved;
+    if (config::is_host_name(link.configured)) {
+      observed.own_addresses.emplace(link.number, link.resolved);
+    } else {
+      observed.own_addresses[link.number] = link.configured;
+    }
   }
   return observed;
 }
@@ -164,7 +134,7 @@ ConfigurationReader::ConfigurationReader(Calls& calls, Shared<config::InForce> e
       generation_{find_generation(cmap_)},
       node_fields_{config::compared_node_fields.begin(), config::compared_node_fields.end()},
       other_keys_{config::compared_quorum_keys.begin(), config::compared_quorum_keys.end()},
-      in_force_{std::move(earlier)} {
+      memory_{std::move(earlier)} {
   other_keys_.insert(
       {"nodelist.local_node_pos", "quorum.votes", "quorum.device.heuristics.sync_timeout"});
   for (const char* const prefix : tracked_prefixes) {
@@ -178,8 +148,13 @@ ConfigurationReader::ConfigurationReader(Calls& calls, Shared<config::InForce> e
 void ConfigurationReader::look_for(const Keys& file) {
   constexpr std::size_t most_node_fields = 32;
   constexpr std::size_t most_other_keys = 128;
+  constexpr std::size_t most_positions = 1024;
   for (const auto& [key, value] : file) {
     const auto node = config::parse_nodelist_key(key);
+    if (node && node->position < most_positions && positions_.insert(node->position).second &&
+        !(memory_ && memory_->loaded.contains(key))) {
+      known_.reset();
+    }
     auto& names = node ? node_fields_ : other_keys_;
     if ((key.starts_with("nodelist.") || key.starts_with("quorum.")) &&
         names.size() < (node ? most_node_fields : most_other_keys) &&
@@ -189,8 +164,18 @@ void ConfigurationReader::look_for(const Keys& file) {
   }
 }
 
+bool ConfigurationReader::is_outdated() {
+  try {
+    is_outdated_ = cmap_.has_changed() || is_outdated_;
+  } catch (const CorosyncError&) {  // the next reading reports it
+    is_outdated_ = true;
+  }
+  return is_outdated_;
+}
+
 void ConfigurationReader::forget_changed() {
-  if (cmap_.has_changed()) {
+  if (cmap_.has_changed() || is_outdated_) {
+    is_outdated_ = false;
     has_changed_ = true;
     known_.reset();
   }
@@ -220,8 +205,8 @@ void ConfigurationReader::follow_old_reloads() {
   }
 }
 
-// Positions have no gaps (coroparse.c), and each node has an id or an address. Only totem's keys
-// may be listed; see config::compared_node_fields.
+// Only totem's keys may be listed; see compared_node_fields. Each empty `node { }` leaves a gap in
+// the positions, so the search goes on for a while, and as far as the file does.
 Keys ConfigurationReader::read_keys() {
   Keys keys;
   const auto read = [&](const std::string& key) {
@@ -233,16 +218,21 @@ Keys ConfigurationReader::read_keys() {
   for (const char* const prefix : config::compared_prefixes) {
     std::ranges::for_each(cmap_.keys(prefix), read);
   }
+  config::sort_members(keys);
   std::ranges::for_each(other_keys_, read);
-  for (std::size_t position = 0;; ++position) {
+  constexpr std::size_t longest_gap = 16;
+  std::size_t end = std::max(longest_gap, positions_.empty() ? 0 : *positions_.rbegin() + 1);
+  for (std::size_t position = 0; position < end; ++position) {
     const std::string prefix = config::node_prefix(position);
-    if (!read(prefix + "nodeid") && !read(prefix + "ring0_addr")) {
-      return keys;
-    }
-    for (const std::string& field : node_fields_) {
-      read(prefix + field);
+    if (positions_.contains(position) || read(prefix + "nodeid") || read(prefix + "ring0_addr") ||
+        read(prefix + "name")) {
+      end = std::max(end, position + 2 + longest_gap);
+      for (const std::string& field : node_fields_) {
+        read(prefix + field);
+      }
     }
   }
+  return keys;
 }
 
 ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
@@ -254,8 +244,8 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
 
   Known known;
   std::vector<ListedNode> nodes = config::listed_nodes(loaded, dialect);
-  const auto position = config::number_in(loaded, "nodelist.local_node_pos").value_or(nodes.size());
-  const ListedNode* const self = position < nodes.size() ? &nodes[position] : nullptr;
+  const auto own = config::own_entry(loaded);
+  const ListedNode* const self = own ? &nodes.at(*own) : nullptr;
   std::map<LinkId, std::string> first_addresses;
   for (ListedNode& node : nodes) {
     const auto has_name = [](const ListedLink& link) {
@@ -272,16 +262,21 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
   }
   const QuorumOptions options = config::quorum_options(loaded, nodes);
 
-  config::InForce in_force =
-      in_force_ ? *in_force_
-                : config::InForce{.dialect = dialect,
-                                  .reloads_crypto = generation_ >= Generation::v3_1,
-                                  .has_seen_start = !was_reloaded};
-  if (is_intact || !in_force_) {
-    in_force = after_loading(std::move(in_force), loaded);
+  config::InForce memory = memory_
+                               ? *memory_
+                               : config::InForce{.dialect = dialect,
+                                                 .reloads_crypto = generation_ >= Generation::v3_1,
+                                                 .has_seen_start = !was_reloaded};
+  memory.was_reloaded = was_reloaded;
+  if (is_intact || !memory_) {
+    memory = after_loading(std::move(memory), loaded);
   }
+  config::InForce in_force = memory;
+  config::InForce unremembered = memory;
   if (was_reloaded) {
-    in_force = corrected(std::move(in_force), observed_with(observe, options, self));
+    const config::Observed observed = observed_with(observe, options, self);
+    in_force = corrected(memory, observed);
+    unremembered = corrected(without_memory(memory), observed);
   }
   const auto value = [&](const std::string& key) {
     return value_of(in_force.keys, key, dialect).value_or("");
@@ -308,8 +303,10 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
     running.quorum = options;
     running.listed_twice = find_listed_twice(nodes);
     running.nodes = std::move(nodes);
-    running.links = link_count(loaded, dialect == config::Dialect::v3 && !is_knet);
-    running.configured_token = configured_token(loaded, running);
+    running.links = config::link_count(loaded, dialect == config::Dialect::v3 && !is_knet);
+    if (loaded.contains("totem.token") || running.token_timeout) {
+      running.configured_token = milliseconds{totem_number(loaded, "token", dialect)};
+    }
     running.crypto = known.settings.crypto;
   }
   known.cluster = {
@@ -320,12 +317,25 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
       .device = config::device_in(loaded),
       .nodes = config::configured_nodes(loaded, dialect),
       .running = std::move(running)};
-  if (is_intact || in_force_) {
-    known.settings.checksum =
-        in_force.unknown.empty() ? std::optional{checksum_in(in_force)} : std::nullopt;
+  if (is_intact || memory_) {
+    known.settings.checksum = agreed_checksum(in_force, unremembered);
+    known.memory = std::move(memory);
     known.in_force = std::move(in_force);
   }
   return known;
+}
+
+// No key changes when a socket comes or goes.
+bool ConfigurationReader::sees_more(const Observe& observe) const {
+  if (!known_ || !known_->in_force || !awaits_observation(*known_->in_force)) {
+    return false;
+  }
+  const RunningConfiguration& running = *known_->cluster.running;
+  const auto own = config::own_entry(known_->memory->loaded);
+  return running.quorum &&
+         corrected(*known_->memory, observed_with(observe, *running.quorum,
+                                                  own ? &running.nodes.at(*own) : nullptr)) !=
+             *known_->in_force;
 }
 
 ConfigurationRead ConfigurationReader::cluster(const std::vector<NodeId>& nodes,
@@ -333,12 +343,15 @@ ConfigurationRead ConfigurationReader::cluster(const std::vector<NodeId>& nodes,
   if (generation_ < Generation::v3_1) {
     follow_old_reloads();
   }
+  if (sees_more(observe)) {
+    known_.reset();
+  }
   // The configuration may change between two calls. Then all is read again, so that no node gets
   // the name of another one.
   for (forget_changed(); !known_; forget_changed()) {
     known_ = read(observe);
   }
-  in_force_ = known_->in_force;
+  memory_ = known_->memory;
   ConfigurationRead reading = known_->cluster;
   tie_breaker_ = reading.rules.tie_breaker;
   if (was_last_reload_parsed_ != true) {

@@ -22,13 +22,13 @@
 
 namespace corosync_exporter::watch {
 
-// Asks others what is in force. It is called only after a reload, and again if another one crosses
-// the reading. So it must not answer from memory.
+// Asks others what is in force. It is called only after a reload: again if another one crosses the
+// reading, and at each reading while a port is unknown. So it must not answer from memory.
 using Observe = std::function<config::Observed()>;
 
 class ConfigurationReader {
  public:
-  // `earlier`: in_force() of an earlier connection to the same corosync.
+  // `earlier`: memory() of an earlier connection to the same corosync.
   explicit ConfigurationReader(Calls& calls, model::Shared<config::InForce> earlier = {});
 
   // The keys below nodelist and quorum are not listed. Makes it read those that `file` has, too.
@@ -38,9 +38,15 @@ class ConfigurationReader {
   [[nodiscard]] model::ConfigurationRead cluster(const std::vector<model::NodeId>& nodes,
                                                  const Observe& observe = {});
 
-  // These four are as of the last cluster().
-  // Empty if corosync had rejected a reload before the first reading.
-  [[nodiscard]] const model::Shared<config::InForce>& in_force() const { return in_force_; }
+  // Whether a key has changed since the last cluster(). It does not wait, and throws nothing.
+  [[nodiscard]] bool is_outdated();
+
+  // These five are as of the last cluster().
+  // Both are empty if corosync had rejected a reload before the first reading.
+  [[nodiscard]] const model::Shared<config::InForce>& memory() const { return memory_; }
+  [[nodiscard]] const model::Shared<config::InForce>& in_force() const {
+    return known_.value().in_force;
+  }
   // The addresses that are known to be in force.
   [[nodiscard]] const std::map<model::LinkId, std::string>& addresses() const {
     return known_.value().addresses;
@@ -67,12 +73,14 @@ class ConfigurationReader {
     model::Settings settings{};
     std::vector<std::string> link_transports{};
     std::map<model::LinkId, std::string> addresses{};
+    model::Shared<config::InForce> memory{};
     model::Shared<config::InForce> in_force{};
   };
 
   [[nodiscard]] Known read(const Observe& observe);
   [[nodiscard]] config::Keys read_keys();
   [[nodiscard]] std::optional<std::uint64_t> runtime(const std::string& key);
+  [[nodiscard]] bool sees_more(const Observe& observe) const;
   void forget_changed();
   void follow_old_reloads();
 
@@ -80,9 +88,11 @@ class ConfigurationReader {
   Generation generation_;
   std::set<std::string> node_fields_;
   std::set<std::string> other_keys_;
+  std::set<std::size_t> positions_;  // that a file has in its node list
 
   std::optional<Known> known_;
-  model::Shared<config::InForce> in_force_;
+  bool is_outdated_ = false;
+  model::Shared<config::InForce> memory_;
   std::optional<model::TieBreaker> tie_breaker_;  // it cannot change while corosync runs
   std::map<std::string, std::optional<std::uint64_t>> runtime_;  // of members and votequorum
   std::unique_ptr<bool> has_runtime_changed_ = std::make_unique<bool>(false);

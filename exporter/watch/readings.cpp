@@ -113,7 +113,7 @@ void Readings::disconnect() {
   votes_.reset();
   self_.reset();
   knet_addresses_.clear();
-  in_force_ = std::nullopt;
+  memory_ = std::nullopt;
   cleared_ = {};
   clients_.reset();
   unconfigured_crypto_.reset();
@@ -208,10 +208,10 @@ void Readings::read_votequorum(const Request& request, const Report& report) {
 
 void Readings::read_cmap(const Request& request, const Report& report) {
   const bool is_new = !configuration_;
-  ConfigurationReader& configuration = connected(configuration_, in_force_);
+  ConfigurationReader& configuration = connected(configuration_, memory_);
   if (request.file && (std::exchange(looked_for_, request.file) != request.file || is_new)) {
     configuration.look_for(request.file->parsed.keys);
-    configuration.look_for(in_force_ ? in_force_->keys : config::Keys{});
+    configuration.look_for(memory_ ? memory_->keys : config::Keys{});
   }
   generation_ = configuration.generation();
   const bool may_have_links =
@@ -219,7 +219,7 @@ void Readings::read_cmap(const Request& request, const Report& report) {
   has_links_ = has_links_ && may_have_links;  // even if the next call fails
   ConfigurationRead reading =
       configuration.cluster(request.nodes, [&] { return observe(request); });
-  in_force_ = configuration.in_force();
+  memory_ = configuration.memory();
   has_links_ = may_have_links && reading.info.transport == "knet";
   if (reading.device) {
     locate(*reading.device);
@@ -258,6 +258,11 @@ config::Observed Readings::observe(const Request& request) {
     read_votes_again(request);
   }
   config::Observed observed{.votes = votes_};
+  for (const auto& [link, address] : knet_addresses_) {
+    if (link.first == self_) {
+      observed.own_addresses[link.second] = address;
+    }
+  }
   if (StatisticsReader::can_read(generation_)) {
     observed.is_knet = statistics().runs_knet();
   }
@@ -271,12 +276,18 @@ config::Observed Readings::observe(const Request& request) {
 }
 
 void Readings::compare_file(const Request& request, const Report& report) {
+  if (configuration_->is_outdated()) {  // knet's addresses may be newer than the keys
+    report(NextStartRead{.next = NextStart{.file = request.file->path,
+                                           .not_compared = "corosync has just reloaded it",
+                                           .is_pending = true}});
+    return;
+  }
   config::Nodes nodes{.self = self_, .addresses = knet_addresses_};
   nodes.addresses.insert(configuration_->addresses().begin(), configuration_->addresses().end());
   if (votes_ && self_ && votes_->nodes.contains(*self_)) {
     nodes.own_votes = votes_->nodes.at(*self_).votes;
   }
-  report(NextStartRead{.next = next_start_.of(request.file, in_force_, nodes)});
+  report(NextStartRead{.next = next_start_.of(request.file, configuration_->in_force(), nodes)});
 }
 
 // At each reading, because a floating address moves.

@@ -140,7 +140,7 @@ class Readings {
   std::optional<model::Votes> votes_;
   std::optional<model::NodeId> self_;
   std::map<model::LinkId, std::string> knet_addresses_;
-  model::Shared<config::InForce> in_force_;
+  model::Shared<config::InForce> memory_;           // of `configuration_`
   std::shared_ptr<const config::File> looked_for_;  // by `configuration_`
   config::NextStartCache next_start_;
   ClearedCounters cleared_;

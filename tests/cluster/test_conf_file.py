@@ -11,7 +11,7 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lone_corosync
-from lab import IS_COROSYNC_2, Status, corosync_conf
+from lab import IS_COROSYNC_2, Status, corosync_conf, entry_of
 from lone_corosync import LoneCase
 
 ABOUT_THE_FILE = {'will_not_start', 'restart_changes'}
@@ -27,6 +27,13 @@ def variants(conf):
 
     def in_totem(lines):
         return changed('totem {\n', f'totem {{\n{lines}\n')
+
+    def in_logging(lines):
+        return conf + f'logging {{\n{lines}\n}}\n'
+
+    def before_second_node(text, lines):
+        second = entry_of(2, text)
+        return text.replace(second, f'node {{\n{lines}\n}}\n{second}')
     nodelist = re.search(r'(?s)nodelist \{.*?\n\}\n', conf)[0]
     return {
         'CRLF': conf.replace('\n', '\r\n'),
@@ -72,6 +79,16 @@ def variants(conf):
         'IPv4 and IPv6': changed('10.77.0.2', 'fd00::2'),
         'a cipher without a hash': changed('crypto_hash: sha256', 'crypto_hash: none'),
         'a wrong value in logging': changed('to_syslog: no', 'debug: yes'),
+        **{line: in_logging(line) for line in (
+            'timestamp: yes', 'to_logfile: true', 'to_stderr: 1', 'syslog_priority: warn', 'logfile_priority: 3',
+            'syslog_facility: LOCAL0', 'fileline: yes', 'function_name: no', 'blackbox: no',
+            'logger_subsys {\nsubsys: CPG\ndebug: yes\n}', 'logging_daemon {\nname: corosync\nto_syslog: 0\n}')},
+        'values that logging allows': in_logging(
+            'debug: yes\ndebug: off\nsyslog_priority: WARNING\nsyslog_facility: local7\nfileline: on\n'
+            'logger_subsys {\nsubsys: CPG\ntimestamp: yes\n}\nlogging_daemon {\nname: other\ndebug: yes\n}'),
+        'an empty node': before_second_node(conf, '# nodeid: 3'),
+        'an empty node, and two links': before_second_node(corosync_conf(2, 2), ''),
+        'a node with only its name': before_second_node(conf, 'name: spare'),
         'a subsystem without its name': changed('        subsys: QUORUM\n', ''),
     }
 
@@ -79,6 +96,12 @@ def variants(conf):
 class ConfFileTest(LoneCase):
     def about_the_file(self, *flags):
         return lone_corosync.findings_once(self.lab, 1, *flags).keys() & ABOUT_THE_FILE
+
+    def about_a_copy(self, text):
+        """The file with which corosync has started has no finding, however the exporter reads it."""
+        copy = self.work / 'copy.conf'
+        copy.write_text(text, newline='')
+        return self.about_the_file(f'--corosync.config-file={copy}')
 
     def is_accepted(self, file):
         how = ('env', f'COROSYNC_MAIN_CONFIG_FILE={file}', 'corosync', '-t') if IS_COROSYNC_2 else (
@@ -102,7 +125,16 @@ class ConfFileTest(LoneCase):
         for name, text in accepted.items():
             with self.subTest(accepted=name), lone_corosync.started(self.lab, 1, text) as status:
                 self.assertIsInstance(status, Status, 'corosync must start')
-                self.assertEqual(self.about_the_file(), set())
+                self.assertEqual(self.about_a_copy(text), set())
+
+    def test_an_empty_first_node_prevents_the_start(self):
+        """`corosync -t` of version 3 accepts it."""
+        plain = corosync_conf(2)
+        text = plain.replace('nodelist {\n', 'nodelist {\nnode {\n}\n')
+        with lone_corosync.started(self.lab, 1, plain):
+            self.assertIn('will_not_start', self.about_a_copy(text))
+        with lone_corosync.started(self.lab, 1, text) as status:
+            self.assertNotIsInstance(status, Status)
 
     def test_the_files_of_the_vendors_do_not_differ_from_themselves_nor_after_a_reload(self):
         plain = {'crypto_cipher': None, 'crypto_hash': None, 'transport': None, 'token': None}
@@ -121,10 +153,10 @@ class ConfFileTest(LoneCase):
             text = corosync_conf(2, totem=totem, quorum={'two_node': 1}, votes={1: 1, 2: 1})
             text += f'totem {{\ninterface {{\n{interface}\n}}\n}}\n' if interface else ''
             with self.subTest(name), lone_corosync.started(self.lab, 1, text):
-                self.assertEqual(self.about_the_file(), set())
+                self.assertEqual(self.about_a_copy(text), set())
                 checksum = re.search(r'(?m)^corosync_config_checksum .*', self.once())[0]
                 self.assertIsNotNone(self.lab.run(1, 'corosync-cfgtool', '-R'))
-                self.assertEqual(self.about_the_file(), set())
+                self.assertEqual(self.about_a_copy(text), set())
                 self.assertIn(checksum, self.once())
 
     def once(self):

@@ -120,6 +120,7 @@ add_unit_tests(config_tests THREADS
     config/disk_test.cpp
     config/file_watch_test.cpp
     config/host_lookup_test.cpp
+    config/next_start_test.cpp
     config/parser_test.cpp
   LIBRARIES config)
 

@@ -177,10 +177,32 @@ TEST_F(ConfigurationReaderTest, MalformedKeysAreIgnored) {
     cluster.cmap["nodelist.node.x.nodeid"] = std::uint32_t{77};
     cluster.cmap["nodelist.node.4294967296.nodeid"] = std::uint32_t{78};
     cluster.cmap["nodelist.node.9"] = std::uint32_t{79};
-    cluster.cmap["nodelist.node.10.nodeid"] = "80";
+    cluster.cmap["nodelist.node.100.nodeid"] = "80";
     cluster.cmap["nodelist.node.11.nodeid.nodeid"] = std::uint32_t{81};
   });
   EXPECT_EQ(reader_.cluster({}).nodes.size(), 3U);
+}
+
+TEST_F(ConfigurationReaderTest, NodesAfterEmptyEntriesAreFound) {
+  fake_corosync::change([](Cluster& cluster) {
+    cluster.cmap["nodelist.node.19.nodeid"] = std::uint32_t{4};
+    cluster.cmap["nodelist.node.90.nodeid"] = std::uint32_t{5};
+  });
+  EXPECT_EQ(reader_.cluster({}).running->quorum->node_votes,
+            (std::vector<std::uint32_t>{5, 6, 7, 1}));
+  reader_.look_for({{"nodelist.node.90.nodeid", "5"}});
+  EXPECT_TRUE(reader_.cluster({}).nodes.contains(id(5)));
+}
+
+TEST_F(ConfigurationReaderTest, TheChecksumReturnsOnceThePortCanBeObserved) {
+  fake_corosync::change(
+      [](Cluster& cluster) { cluster.cmap["config.reload_status"] = std::int32_t{CS_OK}; });
+  const auto checksum_with = [&](std::uint16_t port) {
+    (void)reader_.cluster({}, [&] { return config::Observed{.bound = {{{"10.0.0.1", port}}}}; });
+    return reader_.settings().checksum;
+  };
+  EXPECT_EQ(checksum_with(123), std::nullopt);
+  EXPECT_NE(checksum_with(5405), std::nullopt);
 }
 
 TEST_F(ConfigurationReaderTest, TheNodeListIsReadAgainOnlyWhenItChanged) {

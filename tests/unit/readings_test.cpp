@@ -160,6 +160,22 @@ TEST_F(CrossedReadingTest, OldFlagsDoNotMeetNewKeys) {
   }
 }
 
+TEST_F(CrossedReadingTest, AComparisonThatAReloadHasCrossedIsDropped) {
+  Request request = everything();
+  request.file = std::make_shared<const config::File>(config::File{.unreadable = "none"});
+  std::vector<Event> events;
+  readings_.read(request, now_, [&](Event event) {
+    if (std::holds_alternative<ConfigurationRead>(event)) {
+      reload(true);
+    }
+    events.push_back(std::move(event));
+  });
+  EXPECT_TRUE(all<NextStartRead>(events).at(0).next->is_pending);
+  events = read(readings_, request);
+  EXPECT_FALSE(all<NextStartRead>(events).at(0).next->is_pending);
+  EXPECT_TRUE(all<ConfigurationRead>(events).at(0).running->quorum->two_node);
+}
+
 TEST_F(CrossedReadingTest, NewConnectionsGetTheFlagsDuringFlowControl) {
   reload(false);
   expect_checksum_of_a_new_exporter(read_while([] {

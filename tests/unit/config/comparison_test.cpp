@@ -5,6 +5,8 @@
 
 #include <string>
 
+#include "config/configuration_checksum.h"
+
 namespace corosync_exporter::config {
 namespace {
 
@@ -36,6 +38,24 @@ InForce found_after_a_reload(const Keys& changes, const Observed& observed) {
   return corrected(after_loading({.reloads_crypto = true}, with(changes)), observed);
 }
 
+InForce reloaded(InForce state, const Keys& changes) {
+  state.was_reloaded = true;
+  return after_loading(std::move(state), with(changes));
+}
+
+std::optional<std::uint64_t> checksum_with(const InForce& memory, const Observed& observed) {
+  return agreed_checksum(corrected(memory, observed), corrected(without_memory(memory), observed));
+}
+
+Observed own_ports(const std::vector<std::uint16_t>& ports) {
+  Observed observed{.is_knet = true, .own_addresses = {{0, "10.0.0.1"}}};
+  observed.bound.emplace();
+  for (const std::uint16_t port : ports) {
+    observed.bound->push_back({"10.0.0.1", port});
+  }
+  return observed;
+}
+
 // A "!" marks what needs a restart.
 std::string changes(const InForce& now, const Keys& next, const Nodes& nodes = {}) {
   const File file{
@@ -52,7 +72,7 @@ std::string changes(const InForce& now, const Keys& next, const Nodes& nodes = {
 
 TEST(ComparisonTest, EachSettingCountsUnlessItIsKnownToBeHarmless) {
   EXPECT_EQ(changes(started(), {{"totem.token", "5000"}, {"totem.novel", "1"}}),
-            "totem.novel: - > 1!;totem.token: - > 5000;");
+            "totem.novel: - > 1!;totem.token: 3000 > 5000;");
   EXPECT_EQ(changes(started(), {{"totem.transport", "knet"},
                                 {"totem.cluster_uuid", "a"},
                                 {"totem.interface.0.mcastport", "5405"},
@@ -63,6 +83,42 @@ TEST(ComparisonTest, EachSettingCountsUnlessItIsKnownToBeHarmless) {
                     {{"totem.crypto_cipher", "aes256"}, {"totem.crypto_hash", "sha256"}}),
             "");
   EXPECT_EQ(changes(started({{"totem.ip_dscp", "34"}}), {{"totem.ip_dscp", "af41"}}), "");
+}
+
+TEST(ComparisonTest, ADefaultOrAnUnusedSettingIsNoChangeInEitherDirection) {
+  const Keys written{{"totem.token", "3000"},
+                     {"totem.consensus", "3600"},
+                     {"totem.token_retransmit", "714"},
+                     {"totem.hold", "561"},
+                     {"totem.ip_version", "ipv6-4"},
+                     {"totem.netmtu", "65536"},
+                     {"totem.link_mode", "passive"},
+                     {"totem.interface.0.knet_ping_interval", "750"},
+                     {"totem.rrp_mode", "passive"},
+                     {"totem.nodeid", "9"},
+                     {"totem.interface.0.member.0", "10.0.0.9"},
+                     {"quorum.wait_for_all", "0"}};
+  EXPECT_EQ(changes(started(), written), "");
+  EXPECT_EQ(changes(started(written), {}), "");
+  EXPECT_EQ(checksum_of(with(written), Dialect::v3), checksum_of(with({}), Dialect::v3));
+  EXPECT_EQ(
+      changes(started({{"totem.rrp_mode", "passive"}}, Dialect::v2), {{"totem.token", "3000"}}),
+      "totem.rrp_mode: passive > none!;totem.token: 1000 > 3000;");
+}
+
+TEST(ComparisonTest, TheDefaultTokenIsThatOfTheRunningCorosync) {
+  EXPECT_EQ(changes(started({{"runtime.config.totem.token", "1000"}}), {{"totem.token", "3000"}}),
+            "totem.token: 1000 > 3000;");
+}
+
+TEST(ComparisonTest, CorosyncWritesTheNetworkOfAnyLinkItself) {
+  Keys moved{{"nodelist.node.0.ring0_addr", ""},
+             {"nodelist.node.1.ring0_addr", ""},
+             {"nodelist.node.0.ring1_addr", "10.0.0.1"},
+             {"nodelist.node.1.ring1_addr", "10.0.0.2"}};
+  const Keys file = moved;
+  moved["totem.interface.1.bindnetaddr"] = "10.0.0.1";
+  EXPECT_EQ(changes(started(moved), file), "");
 }
 
 TEST(ComparisonTest, ShowsNoSecret) {
@@ -116,6 +172,48 @@ TEST(InForceTest, AfterAnUnseenReloadItIsObserved) {
                                   .votes = model::Votes{}});
   EXPECT_EQ(now.keys, with({{"totem.transport", "udpu"}}));
   EXPECT_TRUE(now.unknown.empty());
+}
+
+TEST(InForceTest, AnObservedFlagOutranksTheMemory) {
+  const Keys next{{"quorum.two_node", "1"}, {"quorum.wait_for_all", "0"}};
+  const Observed observed{.votes = model::Votes{.two_node = true, .wait_for_all = true}};
+  const InForce early = reloaded(started(), next);
+  for (const InForce& memory : {early, without_memory(early)}) {
+    EXPECT_EQ(changes(corrected(memory, observed), next), "quorum.wait_for_all: 1 > 0!;");
+    EXPECT_EQ(checksum_with(memory, observed),
+              checksum_of(with({{"quorum.two_node", "1"}}), Dialect::v3));
+  }
+}
+
+TEST(InForceTest, WhatOnlyTheMemoryKnowsIsAFindingButGivesNoChecksum) {
+  const Keys before{{"totem.netmtu", "1200"}};
+  const InForce early = reloaded(started(before), {});
+  EXPECT_EQ(changes(early, {}), "totem.netmtu: 1200 > 65536!;");
+  EXPECT_EQ(checksum_with(early, {}), std::nullopt);
+  EXPECT_EQ(checksum_with(reloaded(early, before), {}), checksum_of(with(before), Dialect::v3));
+}
+
+TEST(InForceTest, APortIsUnknownOnlyUntilItCanBeObserved) {
+  const Keys next{{"totem.interface.0.mcastport", "7"}};
+  const InForce late = without_memory(reloaded(started(), next));
+  EXPECT_TRUE(awaits_observation(corrected(late, own_ports({123, 9}))));
+  EXPECT_EQ(checksum_with(late, own_ports({123, 9})), std::nullopt);
+  EXPECT_EQ(changes(corrected(late, own_ports({123, 7})), next), "");
+  EXPECT_NE(checksum_with(late, own_ports({123, 7})), std::nullopt);
+}
+
+TEST(InForceTest, AKnetNodeThatIsAloneHasTheLoadedPort) {
+  const Keys alone{{"nodelist.node.1.nodeid", ""}, {"nodelist.node.1.ring0_addr", ""}};
+  const InForce memory = reloaded(started(alone), alone);
+  EXPECT_EQ(changes(corrected(memory, own_ports({123})), alone), "");
+  EXPECT_NE(checksum_with(memory, own_ports({123})), std::nullopt);
+}
+
+TEST(InForceTest, AReloadDoesNotMakeMulticastABroadcast) {
+  const Keys next{{"totem.transport", "udp"}, {"totem.interface.0.broadcast", "yes"}};
+  const Observed observed{.bound = {{{"10.0.0.1", 5404}, {"239.192.2.214", 5405, true}}}};
+  EXPECT_EQ(changes(found_after_a_reload(next, observed), next),
+            "totem.interface.0.broadcast: no > yes!;");
 }
 
 TEST(InForceTest, WhatCannotBeObservedIsUnknown) {

@@ -8,7 +8,9 @@
 namespace corosync_exporter::config {
 namespace {
 
-using Values = std::map<std::string, std::string>;
+using Values = Keys;
+
+std::uint64_t sum(const Values& values) { return checksum_of(values, Dialect::v3); }
 
 Values two_nodes() {
   return {{"totem.version", "2"},
@@ -39,7 +41,7 @@ void PrintTo(const ChecksumCase& row, std::ostream* out) { *out << row.name; }
 class SameChecksumTest : public ::testing::TestWithParam<ChecksumCase> {};
 
 TEST_P(SameChecksumTest, IgnoresDifferencesWithoutEffect) {
-  EXPECT_EQ(checksum_of(GetParam().values), checksum_of(two_nodes()));
+  EXPECT_EQ(sum(GetParam().values), sum(two_nodes()));
 }
 
 INSTANTIATE_TEST_SUITE_P(
@@ -62,7 +64,7 @@ INSTANTIATE_TEST_SUITE_P(
 class OtherChecksumTest : public ::testing::TestWithParam<ChecksumCase> {};
 
 TEST_P(OtherChecksumTest, ShowsDifferencesWithAnEffect) {
-  EXPECT_NE(checksum_of(GetParam().values), checksum_of(two_nodes()));
+  EXPECT_NE(sum(GetParam().values), sum(two_nodes()));
 }
 
 INSTANTIATE_TEST_SUITE_P(
@@ -80,9 +82,8 @@ INSTANTIATE_TEST_SUITE_P(
 
 TEST(ConfigurationChecksumTest, KeysThatCorosyncSetsForUdpAreIgnored) {
   const Values udp = with(two_nodes(), {{"totem.transport", "udp"}});
-  EXPECT_EQ(checksum_of(udp),
-            checksum_of(with(udp, {{"totem.interface.0.mcastport", "5405"},
-                                   {"totem.interface.0.mcastaddr", "239.192.82.76"}})));
+  EXPECT_EQ(sum(udp), sum(with(udp, {{"totem.interface.0.mcastport", "5405"},
+                                     {"totem.interface.0.mcastaddr", "239.192.82.76"}})));
 }
 
 TEST(ConfigurationChecksumTest, NodeIdsThatCorosyncMayHaveGeneratedAreIgnored) {
@@ -90,13 +91,24 @@ TEST(ConfigurationChecksumTest, NodeIdsThatCorosyncMayHaveGeneratedAreIgnored) {
     const Values made = with(two_nodes(), {{"totem.transport", transport}});
     Values without = made;
     std::erase_if(without, [](const auto& entry) { return entry.first.ends_with(".nodeid"); });
-    EXPECT_EQ(checksum_of(made), checksum_of(without)) << transport;
+    EXPECT_EQ(sum(made), sum(without)) << transport;
   }
 }
 
 TEST(ConfigurationChecksumTest, FitsADoubleAndIsTheSameEverywhere) {
-  EXPECT_EQ(checksum_of({{"quorum.provider", "x"}}), 75404459819366U);
-  EXPECT_LT(checksum_of(two_nodes()), std::uint64_t{1} << 48);
+  EXPECT_EQ(sum({{"quorum.provider", "x"}}), 75404459819366U);
+  EXPECT_LT(sum(two_nodes()), std::uint64_t{1} << 48);
+}
+
+TEST(ConfigurationChecksumTest, TheFilesOfPcsAndProxmoxKeepTheirReleasedChecksums) {
+  EXPECT_EQ(sum(with(two_nodes(), {{"totem.transport", "knet"},
+                                   {"totem.crypto_cipher", "aes256"},
+                                   {"totem.crypto_hash", "sha256"}})),
+            129748765147299U);
+  EXPECT_EQ(sum(with(two_nodes(), {{"totem.secauth", "on"},
+                                   {"totem.ip_version", "ipv4-6"},
+                                   {"totem.link_mode", "passive"}})),
+            145360029651007U);
 }
 
 TEST(ConfigurationChecksumTest, KeysThatAreSecretOrDifferPerNodeAreIgnored) {

@@ -4,8 +4,10 @@
 #include <gtest/gtest.h>
 #include <sys/stat.h>
 
+#include <chrono>
 #include <fstream>
 #include <string>
+#include <thread>
 
 #include "temporary.h"
 
@@ -43,6 +45,64 @@ TEST_F(DiskTest, TakesTheFileThatTheServiceNames) {
   EXPECT_EQ(found(), "/c");
   write("etc/systemd/system/corosync.service.d/own.conf", "ExecStart=/sbin/corosync -c %E/d\n");
   EXPECT_EQ(found(), "");
+}
+
+// As in the sandbox of the service, where only systemd shows when corosync has started.
+class OriginTest : public DiskTest {
+ protected:
+  OriginTest() {
+    serve(path);
+    std::filesystem::create_directories(root / "run/systemd/units");
+  }
+  void serve(const std::string& file) const {
+    write("etc/systemd/system/corosync.service.d/own.conf", "ExecStart=/sbin/corosync -c " + file);
+  }
+  // The times of files have steps of up to 10 ms.
+  void start() const {
+    std::this_thread::sleep_for(std::chrono::milliseconds{20});
+    std::filesystem::create_symlink("id", root / "run/systemd/units/invocation:corosync.service");
+  }
+  [[nodiscard]] Origin origin(const std::optional<std::string>& flag = {}) const {
+    return read_file({.path = flag, .root = root}).origin;
+  }
+
+  const std::string path = write("conf/used", "totem {\n}\n");
+  const std::string other = write("conf/other", "totem {\n");
+};
+
+TEST_F(OriginTest, AFileIsThatOfTheStartUntilItIsWritten) {
+  EXPECT_EQ(origin(), Origin::unknown) << "the time of the start is unknown";
+  start();
+  write("conf/neighbour", "");
+  EXPECT_EQ(origin(), Origin::same_file);
+  write("conf/used", "totem {\n}\n");
+  EXPECT_EQ(origin(), Origin::unknown);
+}
+
+TEST_F(OriginTest, AnotherOldFileIsNotThatOfTheStart) {
+  start();
+  EXPECT_EQ(origin(other), Origin::unknown);
+  serve(other);
+  EXPECT_EQ(origin(), Origin::unknown);
+}
+
+TEST_F(OriginTest, NorIsOneThatTakesItsPlace) {
+  write("spare/used", "totem {\n");
+  start();
+  std::filesystem::rename(root / "conf", root / "old");
+  std::filesystem::rename(root / "spare", root / "conf");
+  EXPECT_EQ(origin(), Origin::unknown);
+  std::filesystem::remove(path);
+  std::filesystem::create_symlink(root / "old/other", path);
+  EXPECT_EQ(origin(), Origin::unknown);
+}
+
+TEST(FirstTextTest, KnowsTheTextAgainAndTrustsNoTimeAfterAChange) {
+  FirstText first;
+  EXPECT_EQ(first.origin_of({.digest = 1, .origin = Origin::same_file}), Origin::same_file);
+  EXPECT_EQ(first.origin_of({.digest = 2, .origin = Origin::same_file}), Origin::unknown);
+  EXPECT_EQ(first.origin_of({.digest = 1, .origin = Origin::same_file}), Origin::same_text);
+  EXPECT_EQ(FirstText{}.origin_of({.digest = 1}), Origin::unknown);
 }
 
 TEST_F(DiskTest, SaysWhyAFileWasNotRead) {

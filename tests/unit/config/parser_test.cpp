@@ -41,6 +41,17 @@ TEST(ParserTest, Corosync2ForgivesMore) {
   EXPECT_EQ(refused_at("nodelist {\nnode {\n}\n}\n", Dialect::v2), 3U);
 }
 
+TEST(ParserTest, TheOrderOfMembersIsLost) {
+  const auto keys = [](const std::string& one, const std::string& other) {
+    const std::string begin = "member {\nmemberaddr: ";
+    return parse("totem {\ninterface {\n" + begin + one + "\n}\n" + begin + other + "\n}\n}\n}",
+                 Dialect::v2)
+        .keys;
+  };
+  EXPECT_EQ(keys("a", "b"), keys("b", "a"));
+  EXPECT_NE(keys("a", "b"), keys("a", "c"));
+}
+
 TEST(ParserTest, AnOpenSectionIsReportedWhereItBegins) {
   EXPECT_EQ(refused_at("quorum {\n}\ntotem {\nversion: 2\n"), 3U);
 }

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// When corosync started, and whether a file has stayed as it was then. No key of corosync has that
+// time, so it comes from the kernel or from systemd. In doubt, a file counts as changed.
+//
+// Threads: any; it may wait for the disk. No errors.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+
+#include "base/time.h"
+
+namespace corosync_exporter::config {
+
+// A time at which the running corosync had not read its file yet. Empty in a container.
+[[nodiscard]] std::optional<SystemTime> start_of_corosync(int pid,
+                                                          const std::filesystem::path& root);
+
+// Whether the path has led to the same content ever since `time`.
+[[nodiscard]] bool is_unchanged_since(std::filesystem::path path, SystemTime time);
+
+}  // namespace corosync_exporter::config

@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: Apache-2.0
+// The rules of exec/logconfig.c, and of totem_config_read and totem_config_validate in
+// exec/totemconfig.c.
+#include "config/validation.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cctype>
+#include <map>
+#include <utility>
+
+#include "config/defaults.h"
+
+namespace corosync_exporter::config {
+namespace {
+
+using Allowed = std::vector<std::string>;
+
+bool is_of_a_priority(std::string_view name) {
+  return name == "syslog_priority" || name == "syslog_level" || name == "logfile_priority";
+}
+
+// Empty if corosync takes any value.
+Allowed choices_in_logging(std::string_view key, Dialect dialect) {
+  const std::string_view name = name_in(key);
+  const std::string_view section = key.substr(0, key.size() - name.size());
+  const bool is_at_the_top = section == "logging.";
+  if (!is_at_the_top && !section.starts_with("logging.logger_subsys.")) {
+    return {};
+  }
+  if (name == "to_stderr" || name == "to_syslog" || name == "to_logfile" || name == "to_file") {
+    return {"yes", "no", "on", "off"};
+  }
+  if (is_of_a_priority(name)) {
+    return {"debug", "info", "notice", "warning", "err", "error", "crit", "alert", "emerg"};
+  }
+  if (name == "syslog_facility") {
+    return {"daemon", "local0", "local1", "local2", "local3", "local4",   "local5",
+            "local6", "local7", "auth",   "cron",   "ftp",    "authpriv", "kern",
+            "lpr",    "mail",   "news",   "syslog", "user",   "uucp"};
+  }
+  if (name == "debug") {
+    return {"on", "off", "trace"};
+  }
+  if (is_at_the_top && name == "timestamp" && dialect == Dialect::v3) {
+    return {"on", "off", "hires"};
+  }
+  const bool is_a_switch =
+      name == "timestamp" || name == "fileline" || name == "function_name" || name == "blackbox";
+  return is_at_the_top && is_a_switch ? Allowed{"on", "off"} : Allowed{};
+}
+
+// Keeps the first error.
+class Validation {
+ public:
+  Validation(const File& file, const Keys& loaded)
+      : file_{file},
+        keys_{file.parsed.keys},
+        loaded_{loaded},
+        is_v3_{file.dialect == Dialect::v3} {}
+
+  std::optional<model::FileError> error() && {
+    check_logging();
+    check_totem();
+    check_timeouts();
+    if (is_v3_) {
+      check_links();
+      check_nodes();
+      check_addresses();
+    }
+    return std::move(error_);
+  }
+
+ private:
+  [[nodiscard]] std::string value(std::string_view key) const {
+    return value_of(keys_, key, file_.dialect).value_or("");
+  }
+  [[nodiscard]] bool is_knet() const { return value("totem.transport") == "knet"; }
+  [[nodiscard]] bool is_loaded(std::string_view key) const {
+    return !loaded_.empty() && text_in(keys_, key) == text_in(loaded_, key);
+  }
+
+  void require(bool holds, const std::string& key, const std::string& complaint) {
+    if (!holds && !error_) {
+      error_ = {.line = line_of(file_.parsed, key), .reason = key + " " + complaint};
+    }
+  }
+  void require_among(const std::string& text, const std::string& key, const Allowed& allowed) {
+    require(std::ranges::count(allowed, text) > 0, key,
+            fmt::format("must be one of: {}", fmt::join(allowed, " ")));
+  }
+  void require_one_of(const std::string& key, const Allowed& allowed) {
+    require_among(value(key), key, allowed);
+  }
+
+  void check_logging() {
+    for (auto [key, text] : file_.parsed.logging) {
+      if (is_of_a_priority(name_in(key))) {
+        std::ranges::transform(text, text.begin(), [](unsigned char character) {
+          return static_cast<char>(std::tolower(character));
+        });
+      }
+      if (const Allowed allowed = choices_in_logging(key, file_.dialect); !allowed.empty()) {
+        require_among(text, key, allowed);
+      }
+    }
+  }
+
+  void check_totem() {
+    require(value("totem.version") == "2", "totem.version", "must be 2");
+    const bool has_hash = value("totem.crypto_hash") != "none";
+    // Versions after 3.1.10 choose one.
+    const bool is_accepted = is_loaded("totem.crypto_cipher") && is_loaded("totem.crypto_hash") &&
+                             is_loaded("totem.secauth");
+    require(has_hash || value("totem.crypto_cipher") == "none" || is_accepted,
+            "totem.crypto_cipher", "needs a crypto_hash");
+    if (is_v3_) {
+      require_one_of("totem.transport", {"knet", "udpu", "udp"});
+      require_one_of("totem.link_mode", {"passive", "active", "rr"});
+      require(is_knet() || !has_hash, "totem.transport", "must be knet for encryption");
+    } else {
+      require_one_of("totem.rrp_mode", {"none", "passive", "active"});
+    }
+  }
+
+  [[nodiscard]] std::uint64_t timeout(std::string_view name) const {
+    return totem_number(keys_, name, file_.dialect);
+  }
+  // If corosync derives the timeout from the token's, that one is to blame.
+  void require_at_least(const std::string& name, std::uint64_t least) {
+    const bool holds = timeout(name) >= least;
+    if (number_in(keys_, "totem." + name) > 0U) {
+      require(holds, "totem." + name, fmt::format("must be at least {}", least));
+    } else {
+      require(holds, "totem.token", "is too short for the " + name + " timeout that it implies");
+    }
+  }
+
+  void check_timeouts() {
+    constexpr std::uint64_t shortest = 30;
+    constexpr std::uint64_t shortest_hold_of_v3 = 14;
+    constexpr std::uint64_t hundred = 100;
+    require(timeout("token") + added_to_token(keys_) >= shortest, "totem.token",
+            "must be at least 30");
+    for (const char* const name :
+         {"max_network_delay", "token_retransmit", "join", "merge", "downcheck"}) {
+      require_at_least(name, shortest);
+    }
+    require_at_least("hold", is_v3_ ? shortest_hold_of_v3 : shortest);
+    require_at_least("consensus", std::max(shortest, timeout("join")));
+    require(!is_v3_ || number_in(keys_, "totem.token_warning") <= hundred, "totem.token_warning",
+            "must be at most 100");
+  }
+
+  void check_links() {
+    int links = 0;
+    for (int link = 0; link < most_links; ++link) {
+      const std::string prefix = link_prefix(link);
+      require_one_of(prefix + "knet_transport", {"udp", "sctp"});
+      require(value(prefix + "ttl") == "1" || value("totem.transport") == "udp", prefix + "ttl",
+              "needs the transport udp");
+      links += has_link(keys_, link) ? 1 : 0;
+      require(links <= 1 || is_knet(), node_prefix(0) + address_field(link),
+              "needs the transport knet");
+    }
+    require(links > 0, "nodelist", "must have a node with an address");
+  }
+
+  // Corosync looks for names by position, so an empty entry can be in the way.
+  void check_nodes() {
+    const std::string first = node_prefix(0);
+    require(keys_.contains(first + "name") || keys_.contains(first + address_field(0)), "nodelist",
+            "must begin with a node that has a name or a ring0_addr");
+    const std::vector<Address> addresses = addresses_in(keys_);
+    std::map<int, std::size_t> members;  // by link
+    for (const Address& address : addresses) {
+      ++members[address.link];
+    }
+    if (members.size() < 2) {
+      return;
+    }
+    for (const Address& address : addresses) {
+      require(members.at(address.link) * members.size() <= addresses.size(), address.key,
+              "is of a link that another node lacks");
+    }
+    for (std::size_t position = 0; position < members.begin()->second; ++position) {
+      require(keys_.contains(node_prefix(position) + "name"), "nodelist",
+              fmt::format("has several links, so its entry {} needs a name, or must be removed if "
+                          "it is empty",
+                          position + 1));
+    }
+  }
+
+  void check_addresses() {
+    std::map<int, bool> has_ipv6;  // by link
+    for (const auto& [key, position, link, host] : addresses_in(keys_)) {
+      const auto address = address_of(file_, host);
+      require(address.has_value(), key, "has no address that totem.ip_version allows");
+      const bool is_ipv6 = address && address->find(':') != std::string::npos;
+      require(has_ipv6.try_emplace(link, is_ipv6).first->second == is_ipv6, key,
+              "mixes IPv4 and IPv6 on its link");
+      require(!is_knet() || number_in(keys_, node_prefix(position) + "nodeid") > 0U, key,
+              "is of a node without nodeid");
+    }
+  }
+
+  const File& file_;
+  const Keys& keys_;
+  const Keys& loaded_;
+  const bool is_v3_;
+  std::optional<model::FileError> error_;
+};
+
+}  // namespace
+
+std::optional<model::FileError> parse_error_in(const File& file, const Keys& loaded) {
+  std::optional<model::FileError> first = file.parsed.error;
+  for (const auto& [key, choice] : file.parsed.unknown_choices) {
+    if (text_in(loaded, key) != choice.value && (!first || choice.error.line < first->line)) {
+      first = choice.error;
+    }
+  }
+  return first;
+}
+
+std::optional<model::FileError> start_error_in(const File& file, const Keys& loaded) {
+  return Validation{file, loaded}.error();
+}
+
+}  // namespace corosync_exporter::config

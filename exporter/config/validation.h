@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// Why corosync would refuse a file. model::refusal_at_start has votequorum's reasons. Only
+// `corosync -t` as root knows those that lie in other files, such as the key. Pure.
+//
+// `loaded` has the keys of the running corosync. A cipher or another choice that it has accepted is
+// no error, even if it is unknown here.
+#pragma once
+
+#include <optional>
+
+#include "config/file.h"
+
+namespace corosync_exporter::config {
+
+// Of corosync's parser. After such an error, the keys of the file mean nothing.
+[[nodiscard]] std::optional<model::FileError> parse_error_in(const File& file, const Keys& loaded);
+// Of the checks that follow the parser.
+[[nodiscard]] std::optional<model::FileError> start_error_in(const File& file, const Keys& loaded);
+
+}  // namespace corosync_exporter::config

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "config/next_start.h"
+
+#include <gmock/gmock.h>
+
+#include <string>
+
+namespace corosync_exporter::config {
+namespace {
+
+using ::testing::HasSubstr;
+
+class NextStartTest : public ::testing::Test {
+ protected:
+  static std::string text(const std::string& totem = "", const std::string& after_first = "") {
+    return "totem {\nversion: 2\n" + totem +
+           "\n}\nquorum {\nprovider: corosync_votequorum\n}\nnodelist {\n"
+           "node {\nnodeid: 1\nring0_addr: 10.0.0.1\n}\n" +
+           after_first + "node {\nnodeid: 2\nring0_addr: beta\n}\n}\n";
+  }
+  static File file(const std::string& content, Origin origin = Origin::unknown) {
+    return {.origin = origin,
+            .parsed = parse(content, Dialect::v3),
+            .hosts = {{"10.0.0.1", {"10.0.0.1"}}, {"beta", {"10.0.0.2"}}}};
+  }
+  static Keys keys(const std::string& content) {
+    Keys keys = parse(content, Dialect::v3).keys;
+    keys["nodelist.local_node_pos"] = "0";
+    return keys;
+  }
+  void start(const std::string& content) {
+    state = after_loading({.reloads_crypto = true, .has_seen_start = true}, keys(content));
+  }
+  void reload(const std::string& content) {
+    state.was_reloaded = true;
+    state = after_loading(state, keys(content));
+  }
+  // The error and the changes.
+  [[nodiscard]] std::string found(const File& next) const {
+    const model::NextStart result = next_start_of(next, &state, nodes);
+    return (result.error ? result.error->reason : "") + changes_of(result);
+  }
+
+  void SetUp() override { start(text()); }
+
+  InForce state;
+  const Nodes nodes{.self = model::NodeId{1}, .addresses = {{{model::NodeId{2}, 0}, "10.0.0.2"}}};
+};
+
+TEST_F(NextStartTest, TheFileOfTheStartHasNoFindingWhateverItSeemsToSay) {
+  for (const char* const line :
+       {"crypto_cipher: future", "token = 5", "netmtu: 1200\ntoken: 5000", "version: 3",
+        "}\nquorum {\ntwo_node: 1\ndevice {\nmodel: a\n}\nb: 1"}) {
+    EXPECT_NE(found(file(text(line))), "") << line;
+    const model::NextStart next = next_start_of(file(text(line), Origin::same_file), &state, nodes);
+    EXPECT_EQ(next.error, std::nullopt) << line;
+    EXPECT_EQ(next.quorum, std::nullopt) << line;
+    EXPECT_EQ(changes_of(next), "") << line;
+  }
+}
+
+TEST_F(NextStartTest, ButItsNamesCountAndWhatAToolHasSet) {
+  File same = file(text(), Origin::same_file);
+  same.hosts["beta"] = {"10.0.0.9"};
+  EXPECT_THAT(found(same), HasSubstr(R"*(to "beta (10.0.0.9)")*"));
+  same.hosts["beta"] = {};
+  EXPECT_EQ(found(same), "the name beta does not resolve");
+  start(text("token: 5000"));
+  EXPECT_EQ(found(file(text(), Origin::same_file)), R"(totem.token from "5000" to "3000")");
+}
+
+TEST_F(NextStartTest, TheTextOfTheStartIsComparedAfterAReload) {
+  const File same = file(text("novel: 1"), Origin::same_text);
+  EXPECT_EQ(found(same), "");
+  reload(text());
+  EXPECT_EQ(found(same), R"(totem.novel from unset to "1")");
+}
+
+TEST_F(NextStartTest, ACipherThatCorosyncHasLoadedIsNoError) {
+  EXPECT_THAT(found(file(text("crypto_cipher: future"))), HasSubstr("must be one of"));
+  reload(text("crypto_cipher: future"));
+  EXPECT_EQ(found(file(text("crypto_cipher: future"))), "");
+  EXPECT_THAT(found(file(text("crypto_cipher: aes256"))), HasSubstr("needs a crypto_hash"));
+}
+
+TEST_F(NextStartTest, WithoutTheFileWhatIsLoadedIsCompared) {
+  const File unreadable{.unreadable = "Permission denied"};
+  EXPECT_EQ(found(unreadable), "");
+  reload(text("interface {\nmcastport: 7\n}"));
+  EXPECT_EQ(found(unreadable), R"(totem.interface.0.mcastport from "5405" to "7")");
+  reload(text());
+  EXPECT_EQ(found(unreadable), "");
+}
+
+// If the line returns, a reload does not put it back into cmap.
+TEST_F(NextStartTest, WithoutTheFileALostLineThatNoReloadSetsIsNoChange) {
+  start(text("cluster_name: lab"));
+  reload(text());
+  EXPECT_EQ(found({.unreadable = "Permission denied"}), "");
+}
+
+TEST_F(NextStartTest, AnEmptyEntryTakesAPositionButIsNoNode) {
+  const model::NextStart next = next_start_of(file(text("", "node {\n}\n")), &state, nodes);
+  EXPECT_EQ(next.error, std::nullopt);
+  EXPECT_EQ(changes_of(next), "");
+  EXPECT_EQ(next.quorum.value().node_votes.size(), 2U);
+}
+
+}  // namespace
+}  // namespace corosync_exporter::config
