@@ -3,12 +3,15 @@
 """What corosync runs with, what it has loaded, and what is on the disk."""
 
 import json
+import os
+import socket
 import subprocess
 import sys
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
+import exporter as program
 import health
 import lab
 from exposition import labels
@@ -41,6 +44,10 @@ class FileCase(MaintenanceCase):
                              findings(exporter))
             return True
         wait_until(has_none, case.READ_SECONDS, 'the file is what is in force')
+
+    def wait_for_one_checksum(self, *exporters):
+        wait_until(lambda: len({each.page().value(CHECKSUM) for each in exporters}) == 1, case.READ_SECONDS,
+                   'they have one checksum')
 
 
 class UdpuTest(FileCase):
@@ -88,6 +95,23 @@ class FileTest(FileCase):
         self.assertEqual(json.loads(self.exporters[1].get('/api/v1/may-stop').body)['note_codes'],
                          ['will_not_start', 'restart_changes'])
 
+    def test_the_test_of_the_file_does_not_log_that_corosync_exits(self):
+        self.start_exporters()
+        self.write(1, self.lab.conf().replace('to_syslog: no', 'to_syslog: yes'))
+        listener = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM | socket.SOCK_NONBLOCK)
+        self.addCleanup(listener.close)
+        listener.bind(str(self.home / 'log'))
+        for name in ('null', 'urandom', 'fd'):
+            subprocess.run(['cp', '-a', f'/dev/{name}', self.home], check=True)
+        (self.home / 'shm').mkdir()
+        own_dev = ('unshare', '--mount', '--propagation', 'unchanged', 'sh', '-c',
+                   'for name in null urandom; do mount --bind /dev/$name $0/$name; done; '
+                   'mount --rbind $0 /dev && exec "$@"', self.home)
+        self.wait_for_script(1, STRICT, 0, own_dev)
+        self.assertRaises(BlockingIOError, listener.recv, 1000)
+        self.lab.run(1, *own_dev, 'corosync', '-t')
+        self.assertIn(b'exiting normally', listener.recv(1000))
+
     def test_comments_order_and_logging_are_no_change_and_a_secret_stays_hidden(self):
         exporter = self.start_connected_exporter(1, '--corosync.poll-interval=1m', '--corosync.stale-after=2m')
         self.write(1, self.lab.conf(totem={'config_version': 1, 'key': 'hunter' * 30}))
@@ -111,8 +135,7 @@ class FileTest(FileCase):
             late = self.start_exporter(1)
             late.wait_until_ready()
             self.wait_for_none(late)
-            wait_until(lambda: late.page().value(CHECKSUM) == exporter.page().value(CHECKSUM), case.READ_SECONDS,
-                       'both have the same checksum')
+            self.wait_for_one_checksum(late, exporter)
             late.stop()
 
     def test_a_name_that_gets_another_address_is_a_change(self):
@@ -125,6 +148,74 @@ class FileTest(FileCase):
         self.assertIn('ring0_addr of node1 from "10.77.0.1" to "node1 (127.0.1.1)"',
                       self.finding(exporter, 'restart_changes'))
 
+        hosts.write_text('127.0.0.1 localhost\n')
+        check = 'restart_changes' if lab.IS_COROSYNC_2 else 'will_not_start'
+        wait_until(lambda: 'Make the name node1 resolve' in findings(exporter).get(check, ''), case.READ_SECONDS,
+                   'the advice names the name')
+        self.assertNotRegex(str(findings(exporter)), 'Correct the file|whole cluster')
+        hosts.write_text(f'{address_of(1)} node1\n')
+        self.wait_for_none(exporter)
+
+    def test_the_file_of_the_start_has_no_finding_however_the_exporter_reads_it(self):
+        """Each exporter sees another text than corosync, as if it misread the file."""
+        texts = {1: self.lab.conf(totem={'config_version': 1, 'crypto_cipher': 'future', 'netmtu': 1200}),
+                 2: 'totem = {}\n'}
+        for node, text in texts.items():
+            (self.home / str(node)).write_text(text)
+        self.lab.restart(self.lab.conf())
+        for node, text in texts.items():
+            seen = self.home / str(node)
+            exporter = self.start_connected_exporter(node, run_as=(
+                'unshare', '--mount', '--propagation', 'unchanged',
+                'sh', '-c', f'mount --bind {seen} /etc/corosync/corosync.conf && exec "$@"', '-'))
+
+            def is_judged():
+                return 'answered yet' not in str(exporter.status()['configuration'])
+            wait_until(is_judged, case.READ_SECONDS, 'it has read the file')
+            self.assertEqual(findings(exporter).keys(), {'single_link'})
+            seen.write_text(text + '# an edit\n')
+            self.finding(exporter, 'will_not_start')
+
+    def test_a_value_that_a_tool_has_set_is_a_change_even_with_the_file_of_the_start(self):
+        self.lab.restart(self.lab.conf())
+        self.lab.run(1, 'corosync-cmapctl', '-s', 'totem.token', 'u32', '2000')
+        self.addCleanup(self.lab.reload, self.lab.conf())
+        self.assertIn('totem.token from "2000" to "1000"',
+                      self.finding(self.start_connected_exporter(1), 'restart_changes'))
+
+    def test_strict_needs_the_test_of_corosync(self):
+        """These exporters read no file, and the script finds no program of ours."""
+        self.start_exporters('--corosync.config-file=')
+        self.assertIn('has not compared corosync.conf', self.wait_for_script(1, STRICT, 0))
+        for line in ('logfile_priority: warn', 'to_syslog: false', 'logger_subsys {\nsubsys: MAIN\ndebug: yes\n}'):
+            self.write(1, self.lab.conf() + f'logging {{\n{line}\n}}\n')
+            self.assertIn('corosync -t says: ', self.wait_for_script(1, STRICT, 3))
+        (self.lab.etc(1) / 'corosync.conf').unlink()
+        self.assertIn('there is no file /etc/corosync/corosync.conf', self.wait_for_script(1, STRICT, 3))
+
+    def test_a_file_that_only_root_can_read(self):
+        file = self.lab.etc(1) / 'corosync.conf'
+        self.addCleanup(file.chmod, 0o644)
+        os.chown(file, 1, 1)
+        file.chmod(0o600)
+        self.start_exporters(run_as=('setpriv', '--bounding-set=-dac_override,-dac_read_search'))
+        (self.home / 'corosync-exporter').symlink_to(program.program().resolve())
+        installed = ('env', f'PATH={self.home}:{os.environ["PATH"]}')
+        self.assertRegex(self.wait_for_script(1, STRICT, 0, installed),
+                         r'has not compared corosync.conf with what is in force: Permission denied\n'
+                         r'as root: this node: may stop: [^;]*\n')
+
+        number = 'ringnumber' if lab.IS_COROSYNC_2 else 'linknumber'
+        other_port = self.lab.conf(totem={'config_version': 1, 'interface': {number: 0, 'mcastport': 5500}})
+        note = 'a restart changes totem.interface.0.mcastport from "5405" to "5500"'
+        self.write(1, other_port)
+        self.assertRegex(self.wait_for_script(1, STRICT, 3, installed), f'as root: .*{note}')
+        self.lab.reload(other_port)
+        self.assertIn('last loaded', self.finding(self.exporters[1], 'restart_changes'))
+        self.assertIn(note, ' '.join(json.loads(self.exporters[1].get('/api/v1/may-stop').body)['notes']))
+        self.lab.reload(self.lab.conf())
+        self.wait_for_script(1, STRICT, 0, installed)
+
     def test_a_file_that_cannot_be_read_is_no_finding(self):
         for flag, words in (('', 'corosync.conf was not compared'), ('/none', '/none was not compared')):
             exporter = self.start_connected_exporter(1, f'--corosync.config-file={flag}')
@@ -132,7 +223,78 @@ class FileTest(FileCase):
             self.assertEqual(findings(exporter).keys(), {'single_link'})
 
 
+class TwoNodesTest(FileCase):
+    NODES = 2
+
+    def test_two_node_turns_wait_for_all_on_whatever_the_same_reload_says(self):
+        early = self.start_connected_exporter(1)
+        self.lab.reload(self.lab.conf(quorum={'two_node': 1, 'wait_for_all': 0}))
+        late = self.start_connected_exporter(1)
+        change = 'change quorum.wait_for_all from "1" to "0".'
+        for exporter in (early, late):
+            wait_until(lambda: change in self.finding(exporter, 'restart_changes'), case.READ_SECONDS,
+                       'that is the only change')
+        self.wait_for_one_checksum(early, late)
+
+    def test_a_reload_right_after_the_edit_leaves_no_finding(self):
+        self.lab.reload(self.lab.conf())
+        exporter = self.start_connected_exporter(1, health.OFTEN)
+        for turn in range(int(os.environ.get('COROSYNC_EXPORTER_RELOADS', 4))):
+            self.lab.reload(self.lab.conf(quorum={'two_node': 1 - turn % 2}))
+            exporter.wait_for('corosync_votequorum_flag', 1 - turn % 2, flag='two_node')
+            exporter.fresh_page()
+            self.wait_for_none(exporter)
+
+
 if not lab.IS_COROSYNC_2:
+    class KnetTest(FileCase):
+        NODES = 2
+        LINKS = 2
+
+        def on_links(self, *links, nodes=2, **changes):
+            text = lab.corosync_conf(nodes, 2, **changes)
+            return ''.join(line for line in text.splitlines(True)
+                           if not any(f'ring{link}_addr' in line for link in {0, 1} - set(links)))
+
+        def test_a_cluster_moves_to_another_network(self):
+            self.lab.restart(self.lab.conf(quorum={'two_node': 1}))
+            early = self.start_connected_exporter(1)
+            moved = self.on_links(1, quorum={'two_node': 1})
+            self.lab.reload(moved)
+            self.addCleanup(self.lab.restart, self.lab.conf())
+            self.lab.stop(2)
+            self.lab.start(2)
+            self.write(2, moved + '# no longer the file of the start\n')
+            restarted = self.start_connected_exporter(2)
+            for exporter in (early, restarted):
+                self.wait_for_none(exporter)
+            self.wait_for_one_checksum(early, restarted)
+
+        def test_a_node_that_is_alone_reloads_beside_another_socket_and_then_gets_a_peer(self):
+            stranger = subprocess.Popen(self.lab.command(1, 'socat', '-u', f'UDP4-RECV:123,bind={address_of(1)}', '-'))
+            self.addCleanup(stranger.wait)
+            self.addCleanup(stranger.kill)
+            wait_until(lambda: ':123 ' in self.lab.run(1, 'ss', '-uln'), case.READ_SECONDS, 'it is bound')
+            exporter = self.start_connected_exporter(1)
+            self.lab.stop(2)
+            self.lab.reload(self.on_links(0, 1, nodes=1))
+            exporter.wait_for('corosync_nodes', 1)
+            self.lab.reload(self.lab.conf())
+            self.lab.start(2)
+            peer = self.start_connected_exporter(2)
+            exporter.wait_for('corosync_nodes', 2)
+            self.wait_for_none(exporter)
+            self.wait_for_one_checksum(exporter, peer)
+
+        def test_an_empty_node_loses_no_later_one(self):
+            conf = self.on_links(0)
+            exporter = self.start_connected_exporter(2, '--corosync.config-file=')
+            self.addCleanup(self.lab.restart, self.lab.conf())
+            self.lab.reload(conf.replace(lab.entry_of(2, conf), 'node {\n# nodeid: 3\n}\n' + lab.entry_of(2, conf)))
+            wait_until(lambda: 'single_link' in findings(exporter), case.READ_SECONDS, 'it has read the new list')
+            self.assert_agrees(exporter)
+            self.wait_for_none(self.start_connected_exporter(2))
+
     class OtherFileTest(FileCase):
         NODES = 1
 
@@ -172,4 +334,4 @@ else:
 
 
 if __name__ == '__main__':
-    case.main('curl')
+    case.main('curl', 'socat')
