@@ -50,10 +50,10 @@ add_program_test(cluster_truth_five cluster_thorough test_truth.py --seed 3 --no
 set_tests_properties(cluster_truth cluster_harm PROPERTIES LABELS cluster_thorough)
 set_tests_properties(cluster_secured cluster_torture PROPERTIES LABELS fake)
 set_tests_properties(cluster_client_queues PROPERTIES RUN_SERIAL ON) # its clients fill the cores
-start_first(cluster_alerts cluster_may_stop_options cluster_dashboards cluster_checks cluster_links cluster_restarts
+start_first(cluster_alerts cluster_in_force cluster_may_stop_options cluster_dashboards cluster_checks cluster_links cluster_restarts
   cluster_totem cluster_settlement cluster_symptoms cluster_outages cluster_may_stop_devices cluster_incident_model
   cluster_may_stop cluster_quorum_options cluster_record cluster_kept cluster_clients cluster_membership
-  cluster_may_stop_hazards cluster_in_force cluster_frozen cluster_secured cluster_torture)
+  cluster_may_stop_hazards cluster_walks cluster_frozen cluster_secured cluster_torture)
 
 # --- tests/run --all ---
 
@@ -62,6 +62,9 @@ set_tests_properties(cluster_checks_at_start cluster_checks_in_splits PROPERTIES
 add_program_test(cluster_crowds long long_crowds.py)
 set_tests_properties(cluster_crowds PROPERTIES RUN_SERIAL ON TIMEOUT 1800)
 
+add_program_test(cluster_walks_long long_lab test_walks.py)
+set_property(TEST cluster_walks_long APPEND PROPERTY ENVIRONMENT COROSYNC_EXPORTER_WALK=2:300)
+set_tests_properties(cluster_walks_long PROPERTIES TIMEOUT 3600)
 add_program_test(cluster_alerts_all long_lab long_alerts.py)
 add_program_test(cluster_truth_random long_lab test_truth.py --seed new --duration 900 --udpu)
 add_program_test(cluster_truth_long long_lab test_truth.py --seed new --duration 900 --nodes 5)

@@ -43,23 +43,24 @@ class Qdevice:
     def kill_arbiter(self):
         self._kill('arbiter')
 
-    def start(self, node):
+    def start(self, node, wait=True):
         """If a device registers while its node joins, the corosync of a peer that has never seen the node can abort
         with "Assertion `sender_node != NULL' failed". So this waits until all nodes have joined."""
-        self._lab.wait_for_all_members()
+        if wait:
+            self._lab.wait_for_all_members()
         self._start(f'device {node}', self._lab.command(
             node, 'sh', '-c', 'mkdir -p /run/corosync-qdevice && exec corosync-qdevice -f'))
 
-    def start_voting(self, seconds=VOTE_SECONDS):
-        """Starts the devices, and waits until each votes.
+    def start_voting(self, seconds=VOTE_SECONDS, nodes=None):
+        """Starts the devices, and waits until each votes. `nodes`, if not all, must have joined already.
 
         As its unit does, this starts a device again when it ends. That of a corosync that has stopped lives on for
         up to 2 s, and a new one exits if corosync refuses a request during a sync.
         """
         def all_vote():
-            for node in self._lab.nodes:
-                self.start(node)
-            return self.casting() == set(self._lab.nodes)
+            for node in nodes or self._lab.nodes:
+                self.start(node, wait=not nodes)
+            return self.casting() == set(nodes or self._lab.nodes)
         wait_until(all_vote, seconds, 'the device votes on each node')
 
     def leave(self, node):
@@ -67,6 +68,12 @@ class Qdevice:
         daemon = self._daemons[f'device {node}']
         daemon.terminate()
         daemon.wait()
+
+    def stop_devices(self):
+        """Stops each device cleanly, but not the server."""
+        for node in self._lab.nodes:
+            if f'device {node}' in self._daemons:
+                self.leave(node)
 
     def kill(self, node):
         self._kill(f'device {node}')
