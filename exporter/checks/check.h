@@ -31,7 +31,7 @@ struct Facts {
   const model::Votes* in_force = nullptr;
   std::optional<Rules> next{};  // after a start; empty if unknown, or if corosync refuses it
   std::optional<Rules> now{};   // in force; empty if unknown
-  std::size_t nodes = 0;        // in the node list; without one, those that were seen
+  std::size_t nodes = 0;        // in the node list; without one, those that are expected
   std::optional<std::chrono::milliseconds> watchdog_timeout{};
 };
 

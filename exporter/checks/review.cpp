@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "checks/review.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace corosync_exporter::checks {
@@ -16,6 +17,18 @@ std::optional<QuorumSection> quorum_section(const std::optional<model::QuorumOpt
                        device && device->model == "net" &&
                            (device->algorithm == "ffsplit" || device->algorithm.empty()),
                        tie_breakers_among(nodes, {.kind = model::TieBreaker::Kind::lowest})};
+}
+
+// Corosync remembers each node that it has seen, but expects no vote from one that was removed.
+std::size_t nodes_without_a_list(const model::View& view,
+                                 const std::optional<model::QuorumOptions>& options) {
+  const std::size_t seen = view.state().nodes.size();
+  if (view.votes() == nullptr || view.membership() == nullptr || !options) {
+    return seen;
+  }
+  return std::min(seen,
+                  std::max<std::size_t>({view.membership()->members.size(), view.votes()->expected,
+                                         options->expected_votes.value_or(0)}));
 }
 
 }  // namespace
@@ -46,17 +59,17 @@ std::optional<Review> review_of(const model::View& view, const Policy& policy) {
   const auto on_disk =
       file != nullptr ? quorum_section(file->quorum, file->device, file->nodes) : std::nullopt;
   const model::Votes* const in_force = view.votes();
-  const Facts facts{.view = view,
-                    .running = *running,
-                    .configured = section ? &*section : nullptr,
-                    .on_disk = on_disk ? &*on_disk : nullptr,
-                    .in_force = in_force,
-                    .next = section ? rules_after_start(*section) : std::nullopt,
-                    .now = section && in_force != nullptr
-                               ? std::optional{rules_in_force(*section, *in_force)}
-                               : std::nullopt,
-                    .nodes = has_node_list ? options->node_votes.size() : view.state().nodes.size(),
-                    .watchdog_timeout = policy.watchdog_timeout};
+  const Facts facts{
+      .view = view,
+      .running = *running,
+      .configured = section ? &*section : nullptr,
+      .on_disk = on_disk ? &*on_disk : nullptr,
+      .in_force = in_force,
+      .next = section ? rules_after_start(*section) : std::nullopt,
+      .now = section && in_force != nullptr ? std::optional{rules_in_force(*section, *in_force)}
+                                            : std::nullopt,
+      .nodes = has_node_list ? options->node_votes.size() : nodes_without_a_list(view, options),
+      .watchdog_timeout = policy.watchdog_timeout};
   Review review{.is_complete = options.has_value(), .policy = policy};
   if (file != nullptr) {
     review.file = file->file;

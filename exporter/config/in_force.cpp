@@ -178,6 +178,16 @@ void correct_port(InForce& state, int link, const std::string& address,
   set_unknown(state, key);
 }
 
+// Votequorum turns last_man_standing off when it meets one, also after a restart.
+bool has_weighted_node(const Keys& loaded, const model::Votes& votes) {
+  const auto is_listed = [](const auto& node) {
+    return number_in(node.second, "quorum_votes") > 1U;
+  };
+  const auto is_met = [](const auto& node) { return node.second.votes > 1; };
+  return std::ranges::any_of(nodes_in(loaded), is_listed) ||
+         std::ranges::any_of(votes.nodes, is_met);
+}
+
 void correct_flags(InForce& state, const model::Votes& votes, bool is_tie_breaker_due) {
   const auto correct = [&](const std::string& key, bool is_on) {
     if ((value_of(state.keys, key, state.dialect) != "0") != is_on) {
@@ -185,7 +195,9 @@ void correct_flags(InForce& state, const model::Votes& votes, bool is_tie_breake
     }
   };
   set(state, "quorum.provider", "corosync_votequorum");
-  correct("quorum.last_man_standing", votes.last_man_standing);
+  if (votes.last_man_standing || !has_weighted_node(state.loaded, votes)) {
+    correct("quorum.last_man_standing", votes.last_man_standing);
+  }
   correct("quorum.allow_downscale", votes.allow_downscale);
   if (votes.auto_tie_breaker || is_tie_breaker_due) {
     correct("quorum.auto_tie_breaker", votes.auto_tie_breaker);

@@ -52,7 +52,7 @@ class Administrator:
 
     def add_node(self):
         absent = [node for node in NODES if node not in self.conf.nodes]
-        if not absent or self._has_fixed_nodes():
+        if not absent or self._has_only_members():
             return False
         node = self.random.choice(absent)
         self.device.stop_devices()
@@ -62,17 +62,21 @@ class Administrator:
         self._start(node)
 
     def remove_node(self):
-        if len(self.conf.nodes) <= 1 + self.conf.has_device or self._has_fixed_nodes():
+        if len(self.conf.nodes) <= 1 + self.conf.has_device or self._has_only_members():
             return False
         node = self.random.choice(self.conf.nodes[1:])
         self.device.stop_devices()
         self._stop(node)
         self.conf.nodes = tuple(each for each in self.conf.nodes if each != node)
-        self.conf.votes.pop(node, None)
+        had_votes = self.conf.votes.pop(node, None)
         # Corosync refuses an empty entry in version 2, and with several links.
         if not lab.IS_COROSYNC_2 and len(self.conf.links) == 1 and self.random.random() < 0.7:
             self.conf.commented += (node,)
         self.reload()
+        if not self.conf.has_ids:  # corosync then keeps a key of the last entry for one reload, and expects its vote
+            self.reload()
+        if had_votes:
+            self._give_back_last_man_standing()
         self._settle()
 
     def add_link(self):
@@ -94,6 +98,8 @@ class Administrator:
             return False
         self.conf.votes = {} if self.conf.votes else {self.random.choice(self.conf.nodes): 2}
         self.reload()
+        if not self.conf.votes:
+            self._give_back_last_man_standing()
 
     def add_or_remove_device(self):
         conf = self.conf
@@ -133,6 +139,8 @@ class Administrator:
         self.reload()
 
     def reload(self):
+        if self._has_only_members():
+            return self.start_cluster(self.conf)
         if 'config_version' in self.conf.totem:
             self.conf.totem['config_version'] += 1
         self._write()
@@ -165,7 +173,7 @@ class Administrator:
         elif conf.quorum.pop(option, None) is None:
             conf.quorum[option] = 1
         self._write()
-        if self.random.random() < 0.7:
+        if self.random.random() < 0.7 and not self._has_only_members():
             self._reload()
         advice = self.watcher.advice(option)
         assert 'Undo the change and reload, or restart the whole cluster' in advice, advice
@@ -190,8 +198,13 @@ class Administrator:
         for node in filter(self.lab.runs, NODES):
             self.lab.stop(node, wait=False)
 
-    def _has_fixed_nodes(self):
-        """A reload does not read the sections `member`."""
+    def _give_back_last_man_standing(self):
+        """A node with more than one vote has turned it off until a restart."""
+        if 'last_man_standing' in self.conf.quorum:
+            self.start_cluster(self.conf)
+
+    def _has_only_members(self):
+        """Corosync 2 then drops all members at any reload."""
         return self.conf.has_members and not self.conf.has_node_list
 
     def _running(self):

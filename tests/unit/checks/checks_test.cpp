@@ -314,6 +314,18 @@ TEST(ChecksTest, FindingsDoNotDependOnWhoIsPresent) {
   EXPECT_EQ(found(story), Names{"even_votes"});
 }
 
+TEST(ChecksTest, WithoutANodeListANodeCountsUntilItsVoteIsNoLongerExpected) {
+  Story story = unlisted().expected(2).with(two_node).story();
+  form(story, ring(1, 12), true, ids({1, 2, 3}), ids({1, 2, 3}));
+  form(story, ring(1, 16), true, ids({1, 2}), {}, ids({3}));
+  const auto expecting = [&](std::uint32_t votes) {
+    return found(
+        story.read(VotesRead{{.expected = votes, .present = 2, .required = 1, .two_node = true}}));
+  };
+  EXPECT_EQ(expecting(3), Names{"two_node_with_more_nodes"});
+  EXPECT_EQ(expecting(2), Names{});
+}
+
 TEST(ChecksTest, NothingIsKnownWithoutCmap) {
   EXPECT_FALSE(review(misconfigured().then(ReadingFailed{.source = Source::cmap})));
   EXPECT_FALSE(review(misconfigured().disconnect()));

@@ -185,6 +185,15 @@ TEST(InForceTest, AnObservedFlagOutranksTheMemory) {
   }
 }
 
+TEST(InForceTest, LastManStandingThatARestartWouldTurnOffAgainIsNoChange) {
+  const Observed off{.votes = model::Votes{}};
+  const Keys plain{{"quorum.last_man_standing", "1"}};
+  const Keys weighted{{"quorum.last_man_standing", "1"}, {"nodelist.node.1.quorum_votes", "2"}};
+  EXPECT_EQ(changes(corrected(reloaded(started(plain), weighted), off), weighted), "");
+  EXPECT_EQ(changes(corrected(reloaded(started(weighted), plain), off), plain),
+            "quorum.last_man_standing: 0 > 1!;");
+}
+
 TEST(InForceTest, WhatOnlyTheMemoryKnowsIsAFindingButGivesNoChecksum) {
   const Keys before{{"totem.netmtu", "1200"}};
   const InForce early = reloaded(started(before), {});
