@@ -11,9 +11,11 @@ import unittest
 sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 from judge import Fate, Judge, Said, Settings, Span
+from lab import LogLine
 from look import Look
 from prophecy import Prophecy, outcome
 from told import Log
+from unannounced import Change, changes_in
 
 SETTINGS = Settings(stale_after=5, poll_interval=1)
 PID = 42
@@ -425,6 +427,14 @@ class ProphecyTest(unittest.TestCase):
         self.assertIsNone(self.outcome(3, votes_changed=[Span(9.5, 9.6)]))
         self.assertIsNone(self.outcome(3, votes_changed=[Span(7.5, 9.5)]))
         self.assertIs(self.outcome(3, votes_changed=[Span(5, 6)]), False)
+
+
+class ChangesTest(unittest.TestCase):
+    def test_a_sync_that_ends_in_a_recovery_is_not_that_of_the_new_ring(self):
+        gather, ring, synced = 'entering GATHER state from 2', 'A new membership', 'Completed service synchronization'
+        texts = (gather, ring, synced, gather, ring, gather, synced, ring, synced)
+        lines = [LogLine(time, 'notice', 'TOTEM', text) for time, text in enumerate(texts)]
+        self.assertEqual(changes_in(lines), [Change(0, 2), Change(3, 6), Change(7, 8)])
 
 
 if __name__ == '__main__':

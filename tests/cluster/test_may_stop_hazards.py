@@ -97,7 +97,8 @@ class OldVersionTest(HazardCase):
                    'there is no note about node 3')
         self.assert_does_not_come_back(2, 'is different than my config version')
         self.exporters[1].wait_for('corosync_node_config_outdated', 1, node_id='2')
-        self.assertIn('node2 last had config_version 1, and the members have 2', self.exporters[1].get('/').body)
+        wait_until(lambda: 'node2 last had config_version 1, and the members have 2' in self.exporters[1].get('/').body,
+                   case.READ_SECONDS, 'the page says why node 2 is missing, once it has left again')
 
 
 class RefusedConfigurationTest(HazardCase):

@@ -194,7 +194,8 @@ class TruthCase(case.ClusterCase):
             until = min(until, self.faults.fates[node].freezes[-1][0].begin - WRITTEN_SECONDS)
         self.logs[node].read()
         looks = self.lookers[node].looks[:]
-        changes = unannounced.changes_in(self.lab.log(node, containing=(b'GATHER state', b'Completed service')))
+        changes = unannounced.changes_in(
+            self.lab.log(node, containing=(b'GATHER state', b'A new membership', b'Completed service')))
         for scrape in watch.scraper.take(until):
             self.scrapes += 1
             if scrape.text is None:

@@ -28,10 +28,11 @@ class Change:
 
 
 def changes_in(lines):
+    """The recovery of a ring can complete the sync of the one before. The new ring then still needs its own."""
     changes = []
     for line in lines:
         is_open = changes and changes[-1].end == math.inf
-        if line.text.startswith('entering GATHER state') and not is_open:
+        if line.text.startswith(('entering GATHER state', 'A new membership')) and not is_open:
             changes.append(Change(line.time))
         elif line.text.startswith('Completed service synchronization') and is_open:
             changes[-1].end = line.time
