@@ -242,9 +242,10 @@ bool is_unused(const Keys& keys, string_view key, Dialect dialect) {
 
 // Corosync counts the addresses of link 0, even if there are none.
 std::uint64_t added_to_token(const Keys& keys) {
-  constexpr std::uint64_t usual = 650;
+  constexpr string_view key = "totem.token_coefficient";
+  const std::uint64_t usual = std::stoull(constant_default(key).value());
   const std::uint64_t nodes = addresses_on(keys, 0);
-  return nodes > 2 ? (nodes - 2) * number_in(keys, "totem.token_coefficient").value_or(usual) : 0;
+  return nodes > 2 ? (nodes - 2) * number_in(keys, key).value_or(usual) : 0;
 }
 
 std::uint64_t totem_number(const Keys& keys, string_view name, Dialect dialect) {

@@ -13,9 +13,9 @@ std::string error_of(const NextStart& next) {
          error.reason;
 }
 
-std::string not_compared_in_words(const NextStart& next) {
-  return (next.file.empty() ? "corosync.conf" : next.file) +
-         " was not compared with what is in force: " + next.not_compared;
+std::string not_compared_in_words(const std::string& file, const std::string& why) {
+  return (file.empty() ? "corosync.conf" : file) +
+         " was not compared with what is in force: " + why;
 }
 
 std::string changes_of(const NextStart& next) {

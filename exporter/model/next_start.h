@@ -48,7 +48,7 @@ struct NextStart {
 // "line 7 of /etc/corosync/corosync.conf: totem.version must be 2". REQUIRES: it has an error.
 [[nodiscard]] std::string error_of(const NextStart& next);
 // "/etc/corosync/corosync.conf was not compared with what is in force: Permission denied"
-[[nodiscard]] std::string not_compared_in_words(const NextStart& next);
+[[nodiscard]] std::string not_compared_in_words(const std::string& file, const std::string& why);
 // totem.transport from "udpu" to "knet", and 2 more
 [[nodiscard]] std::string changes_of(const NextStart& next);
 

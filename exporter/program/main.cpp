@@ -308,7 +308,7 @@ int print_may_stop(const Options& options, const Logger& log) try {
       }
       if (const auto& next = concerns.next_start;
           next && !next->not_compared.empty() && !next->is_pending) {
-        notes += "; " + not_compared_in_words(*next);
+        notes += "; " + model::not_compared_in_words(next->file, next->not_compared);
       }
     } catch (const model::NoSuchMember& error) {
       complain(UsageError{std::string{"--may-stop: "} + error.what()});

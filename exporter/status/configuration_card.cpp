@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "model/next_start.h"
 #include "status/elements.h"
 
 namespace corosync_exporter::status {
@@ -49,9 +50,8 @@ Html configuration_card(const std::optional<checks::Review>& review) {
     html << "<p class='nothing'>The checks have found nothing.</p>";
   }
   if (!review->not_compared.empty()) {
-    html << "<p class='more'>"
-         << (review->file.empty() ? std::string{"corosync.conf"} : review->file)
-         << " was not compared with what is in force: " << review->not_compared << ".</p>";
+    html << "<p class='more'>" << model::not_compared_in_words(review->file, review->not_compared)
+         << ".</p>";
   }
   if (!review->policy.ignored.empty()) {
     html << "<p class='more'>Not checked: "
