@@ -8,12 +8,17 @@ namespace corosync_exporter::model {
 
 std::optional<Retransmits::Burst> Retransmits::see(const Totem& totem, SteadyTime now) {
   const auto sent = totem.transmitted.find(TotemMessage::multicast);
-  if (!totem.retransmits || sent == totem.transmitted.end()) {
+  const auto received = totem.received.find(TotemMessage::multicast);
+  if (!totem.retransmits || sent == totem.transmitted.end() || received == totem.received.end()) {
     window_.reset();
     return std::nullopt;
   }
-  Window next{.begun = now, .retransmits = *totem.retransmits, .sent = sent->second};
-  if (!window_ || next.retransmits < window_->retransmits || next.sent < window_->sent) {
+  Window next{.begun = now,
+              .retransmits = *totem.retransmits,
+              .sent = sent->second,
+              .received = received->second};
+  if (!window_ || next.retransmits < window_->retransmits || next.sent < window_->sent ||
+      next.received < window_->received) {
     window_ = next;
     return std::nullopt;
   }
@@ -21,7 +26,8 @@ std::optional<Retransmits::Burst> Retransmits::see(const Totem& totem, SteadyTim
                     .again = next.retransmits - window_->retransmits,
                     .fresh = next.sent - window_->sent};
   constexpr std::uint64_t hundred = 100;
-  next.follows_burst = burst.again >= std::max(least, burst.fresh / hundred);
+  const auto messages = burst.fresh + (next.received - window_->received);
+  next.follows_burst = burst.again >= std::max(least, messages / hundred);
   if (next.follows_burst || burst.lasted >= window) {
     window_ = next;
   }

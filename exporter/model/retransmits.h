@@ -14,7 +14,9 @@ namespace corosync_exporter::model {
 
 class Retransmits {
  public:
-  // A burst: this many retransmits within the window, and one for each hundred new messages.
+  // A burst: this many retransmits within the window, and one for each hundred messages that the
+  // node has sent or received, because it also resends those of others. The alert
+  // CorosyncRetransmits has the same share.
   static constexpr std::uint64_t least = 10;
   static constexpr std::chrono::seconds window{15};
 
@@ -39,6 +41,7 @@ class Retransmits {
     SteadyTime begun{};
     std::uint64_t retransmits = 0;  // totem's counters at that time
     std::uint64_t sent = 0;
+    std::uint64_t received = 0;
     bool follows_burst = false;
     bool operator==(const Window&) const = default;
   };

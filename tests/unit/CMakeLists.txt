@@ -92,6 +92,7 @@ add_unit_tests(model_tests
     foretell_test.cpp
     qnetd_host_test.cpp
     random_events_test.cpp
+    retransmits_test.cpp
     settlement_test.cpp
     timeline_test.cpp
     view_test.cpp
