@@ -117,8 +117,8 @@ export class Questions {
     const isCertain = `min by (${node}) (` +
       `${withOwn(`last_over_time(${own}[${REMEMBERED}])`, `${this.series('corosync_quorate')} or 0 * ${this.series('up')}`)})`;
     const apart = `${quorateUntil}\n- on (${node}) group_left ${missedSince} > 15`;
-    // Each such node counts 1, and 100 more if it is certain.
-    return `${this.of('sum', `sgn(${apart})\n+ on (${node}) group_left 100 * ${isCertain}`)} > 101`;
+    // Each such node counts 1, and 100 more if it is certain. VictoriaMetrics's sgn would also count others.
+    return `${this.of('sum', `1 + 0 * (${apart})\n+ on (${node}) group_left 100 * ${isCertain}`)} > 101`;
   }
 
   rings(leaders: string): string {
