@@ -50,9 +50,12 @@ services:
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=15d
       - --web.listen-address=127.0.0.1:9090
+      - --web.external-url=http://localhost:9090 # for the links in alerts
+      - --web.console.templates=/consoles
     volumes:
       - ./prometheus:/etc/prometheus:ro
       - ./compose/targets:/etc/prometheus/targets:ro
+      - ./compose/consoles:/consoles:ro
       - prometheus:/prometheus
 
   alertmanager:

@@ -35,6 +35,7 @@ start_stack() {
   # Removes the addresses of the receivers, so that nobody is notified.
   sed -i '/^receivers:/,/^$/{/webhook_configs:/d; /url:/d; /send_resolved:/d}' \
     "$stack_dir/alertmanager.yml"
+  deploy/prometheus/configure --runbook-url "http://${targets[0]}/runbook" "$stack_dir"
 
   prometheus --config.file="$stack_dir/prometheus.yml" --storage.tsdb.path="$stack_dir/data" \
     --web.listen-address="${prometheus_url#http://}" --log.level=warn &
@@ -80,7 +81,7 @@ prometheus_says() { # QUERY, which has a result if this is true
 }
 
 stack_is_good() {
-  local count=${#nodes[@]}
+  local count=${#nodes[@]} link
   missing="not all nodes are scraped"
   prometheus_says "sum(up{job='corosync'}) == $count" || return
   missing="the cluster is not quorate, or the recording rules are not loaded"
@@ -89,6 +90,10 @@ stack_is_good() {
   missing="the alerts are not loaded"
   curl --silent --max-time 5 "$prometheus_url/api/v1/rules?type=alert" |
     grep -qF '"name":"CorosyncClusterQuorumLost"' || return
+  missing="the runbook's link in CorosyncClusterQuorumLost does not open"
+  link=$(curl --silent --max-time 5 "$prometheus_url/api/v1/rules?type=alert" |
+    grep -o '[^"]*#corosyncclusterquorumlost') || return
+  curl --silent --max-time 5 --fail --output /dev/null "$link" || return
   missing="Prometheus does not know the Alertmanager"
   curl --silent --max-time 5 "$prometheus_url/api/v1/alertmanagers" |
     grep -qF ":${alertmanager_url##*:}/api/v2/alerts\"" || return

@@ -85,7 +85,7 @@ file(WRITE ${generated}/copyright "${copyright}")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
   ${CMAKE_CURRENT_LIST_DIR}/copyright ${CMAKE_CURRENT_LIST_DIR}/copyright-portable)
 
-set(rules corosync.recording.rules.yml corosync.alerts.rules.yml)
+set(rules corosync.recording.rules.yml corosync.alerts.rules.yml basic.rules.yml)
 list(TRANSFORM rules PREPEND ${PROJECT_SOURCE_DIR}/deploy/prometheus/ OUTPUT_VARIABLE rule_sources)
 list(TRANSFORM rules PREPEND ${generated}/)
 set(runbook "")
@@ -96,6 +96,7 @@ endif()
 add_custom_command(
   OUTPUT ${rules}
   COMMAND ${PROJECT_SOURCE_DIR}/deploy/prometheus/configure ${runbook} ${generated}
+  COMMAND ${PROJECT_SOURCE_DIR}/deploy/prometheus/configure --basic ${runbook} ${generated}
   DEPENDS ${PROJECT_SOURCE_DIR}/deploy/prometheus/configure ${rule_sources}
   VERBATIM)
 
@@ -126,7 +127,7 @@ install(DIRECTORY DESTINATION /etc/corosync/uidgid.d)
 install(PROGRAMS deploy/package/corosync-access DESTINATION ${data})
 install(FILES deploy/status.schema.json DESTINATION ${data})
 install(DIRECTORY deploy/prometheus/ DESTINATION ${data}/prometheus PATTERN README.md EXCLUDE
-  PATTERN configure EXCLUDE PATTERN operator EXCLUDE PATTERN corosync.*.rules.yml EXCLUDE)
+  PATTERN configure EXCLUDE PATTERN operator EXCLUDE PATTERN corosync.*.rules.yml EXCLUDE PATTERN basic.rules.yml EXCLUDE)
 install(FILES ${rules} DESTINATION ${data}/prometheus)
 install(FILES ${console} DESTINATION ${data}/prometheus/templates) # elsewhere, lintian takes it for a document
 install(PROGRAMS deploy/prometheus/configure deploy/prometheus/operator DESTINATION ${data}/prometheus)

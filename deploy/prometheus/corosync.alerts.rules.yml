@@ -12,17 +12,29 @@
 # - No series has the label `kept_labels`. It marks where `configure --keep-label` adds labels of the targets.
 # - After a restart, Prometheus shows series that have ended for five more minutes. `topk by (job, instance)`,
 #   `max by (job, instance)` and the times of the samples keep a rule right then.
+# - A ruler may add a label to all that it records. So a match of a recorded series with any other has `on`.
+# - In vmalert, a rule sees only what the previous evaluation recorded. So each page has a shortcut past its chain
+#   of rules. In Prometheus, the shortcut changes nothing.
+# - `1 + 0 * x` is 1 wherever x exists. VictoriaMetrics's sgn(x) also gives a result where x has ended.
 # - A series `…:open` remembers a fault through its own last value, also across a restart. It ends with one 0.
 groups:
   - name: corosync-quorum
     rules:
       # When the newest scrapes saw a node with quorum, or one that needs none; 0 if they saw no such node.
+      # If an agent dies with its node, no scrape fails, and the last samples remain for five minutes. So a node does
+      # not count once its next scrape was due before the last two scrapes of another one.
       - record: job_cluster:corosync_quorum_seen:timestamp_seconds
         expr: |
           max by (job, cluster, checksum) (
             instance:corosync_target:info * on (job, instance) group_left () (
               max by (job, instance) (timestamp(corosync_up) * corosync_up unless corosync_quorate == 0)
               >= max by (job, instance) (timestamp(up) or timestamp(corosync_up))
+            )
+            unless instance:corosync_target:info * on (job, instance) group_left
+            max by (job, instance) (timestamp(corosync_exporter_time_seconds) + (idelta(corosync_exporter_time_seconds[10m]) > 0))
+            < on (job, cluster, checksum) group_left max by (job, cluster, checksum) (
+              instance:corosync_target:info * on (job, instance) group_left
+              max by (job, instance) (timestamp(up) - (idelta(corosync_exporter_time_seconds[10m]) > 0))
             )
             or instance:corosync_target:info * 0
           )
@@ -41,7 +53,7 @@ groups:
             instance:corosync_down:timestamp_seconds + on (job, instance) group_left max by (job, instance) (corosync_down_seconds > 15)
           )
           and sum by (job, cluster, checksum) (max by (job, cluster, checksum, node_id) (
-            instance:corosync_down:timestamp_seconds ^ 0 / on (job, instance) group_left
+            (1 + 0 * instance:corosync_down:timestamp_seconds) / on (job, instance) group_left
             max by (job, instance) (corosync_nodes and corosync_down_seconds > 15)
           )) > 0.501
 
@@ -60,13 +72,15 @@ groups:
         expr: |
           (job_cluster:corosync_quorum_seen:timestamp_seconds == bool 0) and (
             # Quorum was last seen just before the loss,
-            job_cluster:corosync_newest_loss:timestamp_seconds > (max_over_time(job_cluster:corosync_quorum_seen:timestamp_seconds[150s]) > 0)
+            (job_cluster:corosync_newest_loss:timestamp_seconds or job_cluster:corosync_majority_down:timestamp_seconds)
+            > (max_over_time(job_cluster:corosync_quorum_seen:timestamp_seconds[4m]) > 0)
             # or not at two evaluations soon after it,
             or job_cluster:corosync_newest_loss:timestamp_seconds > time() - 105
             and idelta(job_cluster:corosync_quorum_seen:timestamp_seconds[1m]) == 0 and job_cluster:corosync_quorum_seen:timestamp_seconds offset 1m
-            # or not for a whole minute.
+            # or not for a whole minute, and at two evaluations. In vmalert, the last minute may have none.
             or job_cluster:corosync_newest_loss:timestamp_seconds
-            and max_over_time(job_cluster:corosync_quorum_seen:timestamp_seconds[1m]) == 0 and job_cluster:corosync_quorum_seen:timestamp_seconds offset 1m == 0
+            and idelta(job_cluster:corosync_quorum_seen:timestamp_seconds[6m]) == 0 and job_cluster:corosync_quorum_seen:timestamp_seconds offset 1m == 0
+            unless max_over_time(job_cluster:corosync_quorum_seen:timestamp_seconds[1m]) > 0
           )
           or job_cluster:corosync_quorum_seen:timestamp_seconds * 0
 
@@ -81,7 +95,8 @@ groups:
         expr: |
           (job_cluster:corosync_sight_lost:timestamp_seconds > 0 or time() + (job_cluster:corosync_quorum_seen:timestamp_seconds == 0))
           # One of several exporters does not answer,
-          and count by (job, cluster, checksum) (group by (job, cluster, checksum, instance) (instance:corosync_target:info{cluster!=""})) > 1
+          and on (job, cluster, checksum)
+          count by (job, cluster, checksum) (group by (job, cluster, checksum, instance) (instance:corosync_target:info{cluster!=""})) > 1
           and on (job, cluster, checksum) (instance:corosync_target:info and on (job, instance) up == 0)
           # no other one sees corosync run, or has just watched it stop,
           unless on (job, cluster, checksum) (
@@ -95,7 +110,7 @@ groups:
       # 1 after 75 s of that, unless the outage is known, until a node has quorum or the cluster has no targets.
       - record: job_cluster:corosync_sight_lost:open
         expr: |
-          sgn(time() - (job_cluster:corosync_sight_lost:timestamp_seconds > 0) > 74) unless job_cluster:corosync_outage:open == 1
+          1 + 0 * (time() - (job_cluster:corosync_sight_lost:timestamp_seconds > 0) > 74) unless job_cluster:corosync_outage:open == 1
           or (last_over_time(job_cluster:corosync_sight_lost:open[1h]) == 1) * (job_cluster:corosync_quorum_seen:timestamp_seconds == bool 0)
 
       # It starts again after the two alerts below, because they inhibit it, and Prometheus finds the nodes one by one.
@@ -117,7 +132,11 @@ groups:
       - alert: CorosyncExporterDown
         expr: |
           group by (job, cluster, checksum, kept_labels) (instance:corosync_target:info)
-          and on (job, cluster, checksum) job_cluster:corosync_sight_lost:open == 1
+          and on (job, cluster, checksum) (
+            job_cluster:corosync_sight_lost:open == 1
+            # The shortcut.
+            or time() - (job_cluster:corosync_sight_lost:timestamp_seconds > 0) > 74 unless job_cluster:corosync_outage:open == 1
+          )
         labels:
           severity: critical
         annotations:
@@ -130,7 +149,13 @@ groups:
       - alert: CorosyncClusterQuorumLost
         expr: |
           group by (job, cluster, checksum, kept_labels) (instance:corosync_target:info)
-          and on (job, cluster, checksum) job_cluster:corosync_outage:open == 1
+          and on (job, cluster, checksum) (
+            job_cluster:corosync_outage:open == 1 or job_cluster:corosync_outage:proven == 1
+            # The shortcut.
+            or job_cluster:corosync_quorum_seen:timestamp_seconds == 0
+            and (job_cluster:corosync_newest_loss:timestamp_seconds or job_cluster:corosync_majority_down:timestamp_seconds)
+            > (max_over_time(job_cluster:corosync_quorum_seen:timestamp_seconds[4m]) > 0)
+          )
         labels:
           severity: critical
         annotations:
@@ -163,13 +188,19 @@ groups:
             max_over_time(job_cluster:corosync_quorum_seen:timestamp_seconds[90s]) - 10 > 0
             or time() + (job_cluster:corosync_quorum_seen:timestamp_seconds offset 90s == 0)
           )
-          unless on (job, cluster, checksum) max_over_time(job_cluster:corosync_outage:open[90s]) == 1
+          unless on (job, cluster, checksum) (max_over_time(job_cluster:corosync_outage:open[90s]) == 1 or job_cluster:corosync_outage:proven == 1)
           # Otherwise the last value, or 0 with quorum.
           or (last_over_time(instance:corosync_long_loss:open[1h]) != 0) * on (job, instance) group_left ()
           (0 * group by (job, instance) (corosync_up == 1 unless corosync_quorate == 0) or group by (job, instance) (instance:corosync_target:info))
 
       - alert: CorosyncQuorumLost
-        expr: floor(instance:corosync_long_loss:open != 0)
+        expr: |
+          floor(
+            instance:corosync_long_loss:open != 0
+            # The shortcut.
+            or instance:corosync_long_loss:timestamp_seconds
+            < on (job, cluster, checksum) group_left () (max_over_time(job_cluster:corosync_quorum_seen:timestamp_seconds[90s]) - 10 > 0)
+          )
         labels:
           severity: critical
         annotations:
@@ -245,6 +276,8 @@ groups:
             Start the nodes that corosync-quorumtool -s does not list.
           runbook_url: http://{{ $labels.instance }}/runbook#corosyncwaitingforall
 
+  - name: corosync-split-brain
+    rules:
       # Since when node `from` has had quorum without node `node_id`, if for more than 15 s.
       - record: link:corosync_missing_since:timestamp_seconds
         expr: |
@@ -255,8 +288,9 @@ groups:
       # When a scrape last showed that.
       - record: link:corosync_missing_until:timestamp_seconds
         expr: |
-          link:corosync_missing_since:timestamp_seconds ^ 0 * on (job, instance, node_id, node) group_left
           max by (job, instance, node_id, node) (timestamp(corosync_node_missing_seconds) and corosync_node_missing_seconds > 15)
+          * on (job, instance) group_left (cluster, checksum, from)
+          label_join(topk by (job, instance) (1, instance:corosync_target:info), "from", "/", "node_id", "node")
 
       # How long `from` still had quorum without `node_id` after that node had got quorum without `from`.
       - record: link:corosync_split:seconds
@@ -288,7 +322,8 @@ groups:
             last_over_time(link:corosync_missing_since:timestamp_seconds[75s])
             > on (job, cluster, checksum, node_id, node) group_left ()
             (min_over_time(node:corosync_twins_quorate:timestamp_seconds[2m]) == 0 or node:corosync_twins_quorate:timestamp_seconds)
-            or link:corosync_split:seconds and on (job, cluster) last_over_time(job_cluster:corosync_name:shared[150s])
+            or last_over_time(link:corosync_missing_since:timestamp_seconds[75s])
+            and on (job, cluster) last_over_time(job_cluster:corosync_name:shared[150s])
             and on (job, instance) 2 * corosync_members > corosync_nodes
           )
 
@@ -299,6 +334,12 @@ groups:
             link:corosync_split:seconds > 15
             and on (job, cluster, pair) label_join(link:corosync_split:seconds > 15, "pair", "/", "node_id", "node", "from")
             unless on (job, instance, node_id) link:corosync_missing:ambiguous
+            # The shortcut, for a cluster without a namesake.
+            or label_join(link:corosync_missing_since:timestamp_seconds, "pair", "/", "from", "node_id", "node")
+            and on (job, cluster, pair) label_join(link:corosync_missing_since:timestamp_seconds, "pair", "/", "node_id", "node", "from")
+            and on (job, cluster) min by (job, cluster) (link:corosync_missing_until:timestamp_seconds)
+            - max by (job, cluster) (link:corosync_missing_since:timestamp_seconds) > 15
+            unless on (job, cluster) (instance:corosync_twin:info or last_over_time(job_cluster:corosync_name:shared[150s]))
           ))
           * on (job, cluster) group_right group by (job, cluster, kept_labels) (instance:corosync_target:info)
         keep_firing_for: 2m
@@ -530,19 +571,23 @@ groups:
           and count by (job, cluster, checksum) (
             instance:corosync_host_return:timestamp_seconds
             > on (job, cluster, checksum) group_left max by (job, cluster, checksum) (instance:corosync_host_reset:timestamp_seconds)
-          ) > job_cluster:corosync_reset_half:nodes
+          ) > on (job, cluster, checksum) job_cluster:corosync_reset_half:nodes
           or min by (job, cluster, checksum) (instance:corosync_host_return:timestamp_seconds)
           and count by (job, cluster, checksum) (
-            max by (job, cluster, checksum, instance) (instance:corosync_host_reset:timestamp_seconds)
+            max by (job, cluster, checksum, instance) (
+              instance:corosync_host_reset:timestamp_seconds and on (job, instance) instance:corosync_host_return:timestamp_seconds
+            )
             < on (job, cluster, checksum) group_left min by (job, cluster, checksum) (instance:corosync_host_return:timestamp_seconds)
-          ) > job_cluster:corosync_reset_half:nodes
+          ) > on (job, cluster, checksum) job_cluster:corosync_reset_half:nodes
 
       # One sample for each reset of a majority: when that majority was back.
       - record: job_cluster:corosync_majority_return:timestamp_seconds
         expr: |
           max by (job, cluster, checksum) (instance:corosync_host_return:timestamp_seconds)
-          and job_cluster:corosync_majority_reset:timestamp_seconds
-          unless job_cluster:corosync_majority_reset:timestamp_seconds <= last_over_time(job_cluster:corosync_majority_return:timestamp_seconds[2h])
+          and on (job, cluster, checksum) (
+            job_cluster:corosync_majority_reset:timestamp_seconds
+            unless job_cluster:corosync_majority_reset:timestamp_seconds <= last_over_time(job_cluster:corosync_majority_return:timestamp_seconds[2h])
+          )
 
       # It outlasts the alerts of the machines, because it inhibits them. The label `booted` makes each one a new alert.
       - alert: CorosyncClusterReset
@@ -600,12 +645,12 @@ groups:
       # Each further reset is a new alert, because the label `resets` counts them. The machine may not stay up for long.
       - alert: CorosyncHostReset
         expr: |
-          sgn(
+          0 * (
             label_replace(instance:corosync_host_reset:timestamp_seconds, "by", "watchdog", "", "")
             and on (job, instance) corosync_host_last_reset_by_watchdog
             or on (job, instance) instance:corosync_host_reset:timestamp_seconds
           )
-          * on (job, instance) group_left max by (job, instance) (corosync_host_resets_in_a_row > 1)
+          + on (job, instance) group_left max by (job, instance) (corosync_host_resets_in_a_row > 1)
         keep_firing_for: 2m
         labels:
           severity: warning
@@ -942,7 +987,8 @@ groups:
             Compare the MTU of its interfaces and switch ports.
           runbook_url: http://{{ $labels.instance }}/runbook#corosynclinkmtulow
 
-      # More than 1 % of the messages, and at least six a minute, because an idle cluster sends few.
+      # More than 1 % of the sent and received messages, as on the status page, because a node also resends those of
+      # others. And at least six a minute, because an idle cluster sends few.
       - alert: CorosyncRetransmits
         expr: |
           (

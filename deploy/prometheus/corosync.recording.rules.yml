@@ -48,7 +48,7 @@ groups:
                 or timestamp(instance:corosync_node:info{node_id!=""} offset 1h)
                 or timestamp(instance:corosync_node:info{node_id!=""} offset 1d)
               )
-              and on (job, instance) up
+              and on (job, instance) (up or instance:corosync_cluster:info)
               or on (job, instance) timestamp(instance:corosync_cluster:info)
               or on (job, instance) (timestamp(instance:corosync_node:info) and on (job, instance) up == 0)
             )
@@ -136,7 +136,7 @@ groups:
             instance:corosync_cluster:info * on (job, instance) group_left ()
             (max by (job, instance) (corosync_nodes) or count by (job, instance) (corosync_node_joins_total))
           )
-          or (cluster:corosync_nodes:count and cluster:corosync_exporter:count)
+          or on (job, cluster) (cluster:corosync_nodes:count and cluster:corosync_exporter:count)
 
       - record: cluster:corosync_members:max
         expr: |
@@ -253,19 +253,19 @@ groups:
         expr: |
           (corosync_exporter_time_seconds - corosync_membership_last_change_timestamp_seconds)
           * on (job, instance) group_left (cluster, node_id, node)
-          sgn(instance:corosync_quorate_and_missed:timestamp_seconds)
+          (1 + 0 * instance:corosync_quorate_and_missed:timestamp_seconds)
 
       # The rings that totem had formed when the membership was last seen settled.
       - record: instance:corosync_announced_rings:count
         expr: |
           max by (job, instance) (corosync_totem_phase_entries_total{phase="operational"} and on (job, instance) corosync_membership_unsettled_seconds == 0)
-          or instance:corosync_announced_rings:count and on (job, instance) corosync_up == 1
+          or on (job, instance) instance:corosync_announced_rings:count and on (job, instance) corosync_up == 1
 
       # The rings that it has formed since then; 0 on a healthy cluster.
       - record: instance:corosync_unannounced_rings:count
         expr: |
           0 * max by (job, instance) (corosync_membership_unsettled_seconds == 0)
-          or max by (job, instance) (corosync_totem_phase_entries_total{phase="operational"}) - instance:corosync_announced_rings:count >= 0
+          or max by (job, instance) (corosync_totem_phase_entries_total{phase="operational"}) - on (job, instance) instance:corosync_announced_rings:count >= 0
 
       - record: instance:corosync_members:outdated
         expr: group by (job, instance) (corosync_membership_unsettled_seconds > 15)

@@ -5,7 +5,7 @@ rule_files:
   - ../../deploy/prometheus/corosync.alerts.rules.yml
 evaluation_interval: 15s
 group_eval_order:
-  [corosync-names, corosync-clusters, corosync-quorum, corosync-exporter, corosync-configuration,
+  [corosync-names, corosync-clusters, corosync-quorum, corosync-split-brain, corosync-exporter, corosync-configuration,
    corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
 
 tests:

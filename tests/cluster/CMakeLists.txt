@@ -66,9 +66,10 @@ add_program_test(cluster_walks_long long_lab test_walks.py)
 set_property(TEST cluster_walks_long APPEND PROPERTY ENVIRONMENT COROSYNC_EXPORTER_WALK=2:300)
 set_tests_properties(cluster_walks_long PROPERTIES TIMEOUT 3600)
 add_program_test(cluster_alerts_all long_lab long_alerts.py)
+add_program_test(cluster_rulers long_lab long_rulers.py)
 add_program_test(cluster_truth_random long_lab test_truth.py --seed new --duration 900 --udpu)
 add_program_test(cluster_truth_long long_lab test_truth.py --seed new --duration 900 --nodes 5)
-set_tests_properties(cluster_alerts_all cluster_truth_random cluster_truth_long PROPERTIES
+set_tests_properties(cluster_alerts_all cluster_rulers cluster_truth_random cluster_truth_long PROPERTIES
   RESOURCE_LOCK stopwatch TIMEOUT 5400)
 
 # Prometheus keeps its connections for an hour instead of a minute.

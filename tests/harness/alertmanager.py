@@ -80,7 +80,7 @@ class Alertmanager:
     """Runs with the example configuration, but sends all notifications to `receivers`, also those of the
     receiver "nobody". Call stop() at the end."""
 
-    def __init__(self, command, example, directory, receivers):
+    def __init__(self, command, example, directory, receivers, port=PORT):
         configuration = yaml.safe_load(example.read_text(encoding='utf-8'))
         for receiver in configuration['receivers']:
             url = f'http://127.0.0.1:{receivers.port}/{receiver["name"]}'
@@ -93,7 +93,7 @@ class Alertmanager:
             self._process = subprocess.Popen(
                 command('prometheus-alertmanager', f'--config.file={file}',
                         f'--storage.path={directory / "alertmanager"}', '--log.level=warn',
-                        f'--web.listen-address=127.0.0.1:{PORT}', '--cluster.listen-address='),
+                        f'--web.listen-address=127.0.0.1:{port}', '--cluster.listen-address='),
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
     def stop(self):

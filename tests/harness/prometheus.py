@@ -18,21 +18,21 @@ class Prometheus:
     `holder` is a process in its network; `command` changes a command line so that it runs there.
     """
 
-    def __init__(self, holder, command, file):
+    def __init__(self, holder, command, file, *flags):
         self._holder = holder
         with open(file.with_suffix('.log'), 'wb') as log:
             self._process = subprocess.Popen(
                 command('prometheus', f'--config.file={file}', '--log.level=warn',
                         f'--storage.tsdb.path={storage_of(file)}',
-                        f'--web.listen-address=127.0.0.1:{PORT}'),
+                        f'--web.listen-address=127.0.0.1:{PORT}', *flags),
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
     @classmethod
-    def inside(cls, lab, node, work, conf):
+    def inside(cls, lab, node, work, conf, *flags):
         """A Prometheus in a node of a lab."""
         file = work / 'prometheus.yml'
         file.write_text(conf)
-        return cls(lab.holder(node), functools.partial(lab.command, node), file)
+        return cls(lab.holder(node), functools.partial(lab.command, node), file, *flags)
 
     def stop(self):
         self._process.kill()
@@ -71,9 +71,9 @@ def storage_of(file):
 class WithPrometheus:
     """For a case.ExporterCase: a Prometheus in node 1."""
 
-    def start_prometheus(self, conf):
+    def start_prometheus(self, conf, *flags):
         """Starts Prometheus. It runs until the end of the test."""
-        self._prometheus = Prometheus.inside(self.lab, 1, self.home, conf)
+        self._prometheus = Prometheus.inside(self.lab, 1, self.home, conf, *flags)
         self.addCleanup(self._prometheus.stop)
 
     def query(self, expression):

@@ -10,10 +10,12 @@ import subprocess
 
 import namespaces
 
-_SETUP = '''
+ADDRESS = '10.78.0.1'
+
+_SETUP = f'''
 ip link set lo up
 ip link add nodes type bridge stp_state 0 forward_delay 0
-ip address add 10.78.0.1/16 dev nodes
+ip address add {ADDRESS}/16 dev nodes
 ip link set nodes up
 echo ready
 exec cat

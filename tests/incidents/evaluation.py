@@ -18,6 +18,7 @@ import yaml
 from incident import STALE
 
 FILES = ('corosync.recording.rules.yml', 'corosync.alerts.rules.yml')
+BASIC = ('basic.rules.yml',)
 ALERTS = ('ClusterQuorumLost', 'QuorumLost', 'QuorumLostBriefly', 'QuorumAtRisk', 'SplitBrain', 'ExporterDown', 'Down',
           'MemberMissing', 'ClusterReset', 'HostReset', 'ClusterNameShared')
 FIRING = 'last_over_time(ALERTS{alertstate="firing"}[1s])'
@@ -30,9 +31,9 @@ _RECORDED = re.compile(r'\w+:\w+:\w+')
 _SECONDS = {'h': 3600, 'm': 60, 's': 1}
 
 
-def groups_of(directory):
+def groups_of(directory, files=FILES):
     """The groups, with only ALERTS and the recording rules that they need, because each rule takes time."""
-    groups = [group for file in FILES for group in yaml.safe_load((directory / file).read_text())['groups']]
+    groups = [group for file in files for group in yaml.safe_load((directory / file).read_text())['groups']]
     names, more = set(), {f'Corosync{name}' for name in ALERTS}
     while more - names:
         names |= more
@@ -45,8 +46,19 @@ def _name(rule):
     return rule.get('alert') or rule['record']
 
 
+def late(groups):
+    """As in vmalert, each rule sees only what the previous evaluation of its group has recorded."""
+    return [group | {'rules': group['rules'][::-1]} for group in groups]
+
+
+def _with_label(groups):
+    return [group | {'rules': [rule | {'labels': rule.get('labels', {}) | {'ruler': 'a'}} for rule in group['rules']]}
+            for group in groups]
+
+
 def firing(groups, order, watch, series):
     """{time of each evaluation: [labels of each alert]}. The groups are evaluated in the order of their names."""
+    groups = _with_label(groups) if watch.adds_label else groups
     times = watch.evaluations()
     before = [time for time in times if watch.pause and time < watch.pause.start]
     after = times[len(before):]

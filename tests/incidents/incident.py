@@ -15,11 +15,13 @@ STALE = 'stale'
 
 @dataclasses.dataclass(frozen=True)
 class Watch:
-    """One Prometheus. It evaluates at each multiple of `interval`, and does not run in the range `pause`."""
+    """One Prometheus. It evaluates at each multiple of `interval`, and does not run in the range `pause`.
+    If it `adds_label`, all that it records gets one more label, as with vmalert's -external.label."""
 
     interval: int
     end: int
     pause: range
+    adds_label: bool = False
 
     def evaluations(self):
         return [time for time in range(0, self.end + 1, self.interval) if time not in self.pause]
@@ -36,9 +38,13 @@ class Second:
 
 
 class Incident:
-    """`name` is the cluster's name. `twins` are the clusters that share it, including this one."""
+    """`name` is the cluster's name. `twins` are the clusters that share it, including this one.
 
-    def __init__(self, dice, watch, number, story, cluster, is_labelled):
+    If it `is_pushed`, each node has an agent that lives as long as its exporter, so the node's series just end.
+    """
+
+    def __init__(self, dice, watch, number, story, cluster, is_labelled, is_pushed=False):
+        self.is_pushed = is_pushed
         self.watch, self.number, self.story, self.cluster = watch, number, story, cluster
         self.name, self.twins = cluster.name, [self]
         self.instances = {f'{number}-{id}:10056': id for id in cluster.nodes}
@@ -54,7 +60,8 @@ class Incident:
     def __str__(self):
         cluster = self.cluster
         steps = ', '.join(f'{time} {action} {id}' for time, steps in self.steps.items() for action, id in steps)
-        return (f'{self.story.__name__}, {len(cluster.nodes)} nodes, {cluster.votes}, {len(self.twins)} of that name\n'
+        return (f'{self.story.__name__}, {len(cluster.nodes)} nodes, {cluster.votes}, {len(self.twins)} of that name'
+                f'{", pushed" * self.is_pushed}\n'
                 f'    steps: {steps}\n    scrapes: {self._phases}, lost at {self.lost}')
 
     def series(self):
@@ -85,7 +92,9 @@ class Incident:
                 last_scraped.clear()  # a new process cannot mark the series of the old one as stale
                 continue
             for instance, phase in self._phases.items():
-                if now % self.watch.interval == phase:
+                if self.is_pushed and self.instances[instance] not in self.truth[-1].watched:
+                    last_scraped[instance].clear()
+                elif now % self.watch.interval == phase:
                     last_scraped[instance] = self._scrape(instance, now, last_scraped[instance])
 
     def _second(self):
@@ -116,16 +125,18 @@ def _timed(story, now):
     return dict(steps)
 
 
-def batch(seed, size, only=None):
-    """A Watch and about `size` incidents. Seeds take turns: each interval, with and without a restart.
+def batch(seed, size, only=None, pushed=0.25):
+    """A Watch and about `size` incidents. Seeds take turns: each interval, with and without a restart or a label.
 
-    `only` is the name of a story for all of them.
+    `only` is the name of a story for all of them. `pushed` is the share of them whose nodes have agents;
+    those share no name, because the manual asks for the label `cluster` there.
     """
     dice = random.Random(seed)
     interval = (15, 60)[seed % 2]
     stop = dice.randrange(FIRST_STEP + 60, 1000)
     pause = range(stop, stop + dice.randint(10, 100) * (seed // 2 % 2))
-    watch = Watch(interval, 2700 if interval == 15 else 7200, pause)  # only the slow one sees reset alerts end
+    end = 2700 if interval == 15 else 7200  # only the slow one sees reset alerts end
+    watch = Watch(interval, end, pause, adds_label=seed % 8 in (0, 3, 5, 6))
     incidents = []
     while len(incidents) < size:
         nodes, votes = (2, 'two_node') if only == 'split_for_two_minutes' else dice.choice(SHAPES)
@@ -139,7 +150,8 @@ def batch(seed, size, only=None):
             cluster = Cluster(name, {id: f'{prefix}{id}' for id in range(first, first + nodes)}, votes, 1000 + number)
             story = dice.choice(stories.FAULTS + stories.PLANNED + stories.SPLITS * 4 * (votes == 'two_node'))
             story = getattr(stories, only) if only else story
-            twins.append(Incident(dice, watch, number, story, cluster, not has_twin and dice.random() < 0.5))
+            twins.append(Incident(dice, watch, number, story, cluster, not has_twin and dice.random() < 0.5,
+                                  is_pushed=not has_twin and random.Random(f'{seed} {name}').random() < pushed))
         for incident in twins:
             incident.twins = twins
         incidents += twins

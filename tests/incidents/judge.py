@@ -86,11 +86,26 @@ class Judge:
     def _has_page(self, names, start, due, id=None):
         return any(alert.start <= due and alert.end > start for alert in self.named(*names, id=id))
 
-    def _expect_page(self, span, names, seconds, intervals, id=None):
-        """The fault must last until the scrapes have seen it. The evaluation may come later."""
-        if span.end > self._after(span.start, seconds, intervals - 1):
+    def expect_page(self, span, names, seconds, intervals, id=None, evaluations=1):
+        """The fault must last until the scrapes have seen it. The last `evaluations` may come later."""
+        if span.end > self._after(span.start, seconds, intervals - evaluations):
             if not self._has_page(names, span.start, self._after(span.start, seconds, intervals), id):
                 yield f'no {" or ".join(names)} for {span}'
+
+    def expect_outage_page(self, span, names, seconds, intervals):
+        """If the agents die with all nodes, only the FAQ's rule for a named cluster notices it."""
+        seen = self.seconds(Span(span.start, min(span.end, self._after(span.start, seconds, intervals))))
+        if not self.incident.is_pushed or all(second.watched for second in seen):
+            yield from self.expect_page(span, names, seconds, intervals)
+
+    def seconds(self, span):
+        return self.incident.truth[span.start:min(span.end, len(self.incident.truth))]
+
+    def watched_losses(self):
+        """(node, span, whether it had quorum just before) for each time in which its exporter saw it without."""
+        for id in self.incident.cluster.nodes:
+            for span in self._spans(lambda second: id in second.running & second.watched - second.quorate):
+                yield id, span, id in self.incident.truth[span.start - 1].quorate
 
     def long_faults_page(self):
         truth = self.incident.truth
@@ -98,29 +113,34 @@ class Judge:
             # If a node watches it happen, it is known at once. Otherwise only the silence of all shows it.
             before, first = truth[span.start - 1], truth[span.start:span.start + 6 + 2 * self.interval]
             if any(all(id in second.running & second.watched for second in first) for id in before.quorate):
-                yield from self._expect_page(span, [CLUSTER], 6, 3)
-            yield from self._expect_page(span, [CLUSTER, UNSEEN], DUE_AFTER_START + BRIEF_LOSS + 75, 4)
+                yield from self.expect_page(span, [CLUSTER], 6, 3 + self.incident.is_pushed)
+            yield from self.expect_outage_page(span, [CLUSTER, UNSEEN], DUE_AFTER_START + BRIEF_LOSS + 75, 4)
         for span in self.splits:
-            yield from self._expect_page(span, [SPLIT], 16, 2)
-        for id in self.incident.cluster.nodes:
-            for span in self._spans(lambda second: id in second.running & second.watched - second.quorate):
-                has_lost = id in truth[span.start - 1].quorate
-                if has_lost or self.incident.cluster.votes != 'two_node':  # otherwise it waits for all
-                    yield from self._expect_page(span, [NODE, CLUSTER, UNSEEN], 31 if has_lost else 121, 3, id)
+            yield from self.expect_page(span, [SPLIT], 16, 2)
+        for id, span, has_lost in self.watched_losses():
+            if has_lost or self.incident.cluster.votes != 'two_node':  # otherwise it waits for all
+                yield from self.expect_page(span, [NODE, CLUSTER, UNSEEN], 31 if has_lost else 121, 3, id)
 
     def _faults_of(self, alert):
         return {CLUSTER: self.outages, SPLIT: self.splits, NODE: self._losses(self._node(alert)),
                 UNSEEN: self._spans(lambda second: not second.quorate & second.watched)}[alert.name]
 
+    def _has_vanished(self, alert):
+        """If their agents have been dead for five minutes, the nodes of an alert look like removed targets."""
+        ids = {self._node(alert)} - {None} or set(self.incident.cluster.nodes)
+        return self.incident.is_pushed and not any(
+            ids & second.watched for second in self.seconds(Span(alert.end - 300 + self.interval, alert.end - 60)))
+
     def pages_last_as_long_as_their_faults(self):
         for alert in self.named(CLUSTER, UNSEEN, NODE, SPLIT):
             spans = self._faults_of(alert)
             for span in spans:
-                if span.start <= alert.start < alert.end < span.end:
+                if span.start <= alert.start < alert.end < span.end and not self._has_vanished(alert):
                     yield f'{alert} ends during {span}'
             if self._owners(alert) == [self.incident] and spans and spans[-1].end < self.incident.watch.end:
-                # After a restart, Prometheus shows series that have ended for five more minutes.
-                lingers = {NODE: 90, SPLIT: 75 + 120}.get(alert.name, 0) + 300 * bool(self.incident.watch.pause)
+                # After a restart of Prometheus or an agent, series that have ended remain for five more minutes.
+                remain = bool(self.incident.watch.pause) or self.incident.is_pushed
+                lingers = {NODE: 90, SPLIT: 75 + 120}.get(alert.name, 0) + 300 * remain
                 if alert.end > (due := self._after(spans[-1].end, lingers, 3)) and due < self.incident.watch.end:
                     yield f'{alert} outlasts {spans[-1]}'
 
@@ -154,7 +174,7 @@ class Judge:
                        and page.start < outage.end + 2 * self.interval and outage.start < page.end
                        and alert.start < loss.end + 3 * self.interval
                        for loss in self._losses(id) for outage in self.outages) and 'is part of'
-        is_echo = alert.name in (UNSEEN, 'MemberMissing')
+        is_echo = alert.name in (UNSEEN, 'MemberMissing') and not self.incident.is_pushed  # see `remain` above
         return is_echo and page.start <= alert.told <= page.end + self.interval and 'echoes'
 
     def each_reset_is_told(self):
@@ -192,9 +212,9 @@ class Judge:
         return any(span.start + least <= min(alert.start, span.end)
                    and alert.start <= self._after(span.end, 0, intervals) for span in self._faults_of(alert))
 
-    def alerts_are_true(self):
+    def alerts_are_true(self, intervals=2):
         for alert in self.alerts:
-            if not any(self._of(twin).is_true(alert) for twin in self._owners(alert)):
+            if not any(self._of(twin).is_true(alert, intervals) for twin in self._owners(alert)):
                 yield alert
 
     def planned_work_is_silent(self):
@@ -209,9 +229,19 @@ class Judge:
         if is_told > is_shared or (is_shared and is_whole_at_last and not is_told):
             yield 'wrongly' if is_told else 'never'
 
-    def later_than(self, other):
+    def faults_of_late_rules(self, prompt):
+        """`prompt` judges the same rules in their order. For a single fault, late ones page one evaluation after them.
+
+        A fault in several steps, or beside a namesake, needs the chain of rules.
+        """
+        if self.incident.story in stories.SINGLE and len(self.incident.twins) == 1:
+            yield from (f'later than {alert}' for alert in self.later_than(prompt, resets=False))
+        yield from (f'untrue: {alert}' for alert in self.alerts_are_true(intervals=4))
+        yield from (f'planned work raises {alert}' for alert in self.planned_work_is_silent())
+
+    def later_than(self, other, resets=True):
         """The true pages of other rules for which these rules have no page, at most one interval later."""
-        for alert in other.named(CLUSTER, UNSEEN, NODE, SPLIT, RESET):
+        for alert in other.named(CLUSTER, UNSEEN, NODE, SPLIT, *[RESET] * resets):
             owners = [self._of(twin) for twin in self._owners(alert)]
             if alert.told is None or not self.is_true(alert, 1):
                 continue

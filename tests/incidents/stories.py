@@ -112,4 +112,5 @@ FAULTS = [one_is_cut_off, one_is_cut_off, one_is_cut_off_and_fenced, all_are_cut
           corosync_dies_on_most, two_are_reset_in_turn_then_all, most_are_reset_twice, prometheus_loses_the_cluster,
           hasty_restarts_of_corosync]
 SPLITS = [one_is_cut_off, split_for_two_minutes, one_is_cut_off_and_fenced]
+SINGLE = [one_is_cut_off, all_are_cut_off, most_lose_power, prometheus_loses_the_cluster, split_for_two_minutes]
 ALL = PLANNED + FAULTS + SPLITS

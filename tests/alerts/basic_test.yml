@@ -1,0 +1,169 @@
+# SPDX-License-Identifier: Apache-2.0
+# The basic alerts. tests/incidents also holds them against whole incidents.
+rule_files:
+  - ../../deploy/prometheus/basic.rules.yml
+evaluation_interval: 15s
+
+tests:
+  - name: a loses quorum for minutes and misses a scrape, b loses it for seconds
+    interval: 1m
+    input_series:
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1"}', values: 0 0 20 80 stale 200 0x20}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1"}', values: 0 0 20 0x23}
+      - {series: 'corosync_quorate{job="corosync", instance="a:1"}', values: 1 1 0 0 stale 0 1x20}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="a:1"}', values: 0 0 1x24}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1"}', values: 0+60x26}
+      - {series: 'corosync_quorum_last_change_timestamp_seconds{job="corosync", instance="a:1"}', values: _x6 330x20}
+      - {series: 'corosync_quorate{job="corosync", instance="b:1"}', values: 1 1 0 1x23}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="b:1"}', values: 0 0 1x24}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="b:1"}', values: 0+60x26}
+      - {series: 'corosync_quorum_last_change_timestamp_seconds{job="corosync", instance="b:1"}', values: _x3 125x23}
+    alert_rule_test:
+      - {alertname: CorosyncQuorumLost, eval_time: 2m}
+      - alertname: CorosyncQuorumLost
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: corosync, instance: "a:1"}
+            exp_annotations:
+              summary: A node has no quorum, or no node of its cluster shows a running corosync.
+              description: "a:1 shows no quorum, so its HA services stop, or it is fenced. Find the missing nodes with corosync-quorumtool -s. Do not lower the expected votes."
+              runbook_url: http://a:1/runbook#corosyncquorumlost
+      - {alertname: CorosyncQuorumLost, eval_time: 6m}
+      - alertname: CorosyncQuorumLostBriefly
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: corosync, instance: "b:1"}
+            exp_annotations:
+              summary: A node lost quorum and has it again.
+              description: "b:1 lost quorum within the last ten minutes. Its status page shows which nodes left, and when."
+              runbook_url: http://b:1/runbook#corosyncquorumlostbriefly
+      - {alertname: CorosyncQuorumLostBriefly, eval_time: 13m}
+
+  - name: all nodes of east are off, and one of west, in one job without the label cluster
+    interval: 1m
+    input_series:
+      - {series: 'up{job="corosync", instance="a:1"}', values: 1x2 0x70}
+      - {series: 'corosync_up{job="corosync", instance="a:1"}', values: 1x2 stale}
+      - {series: 'corosync_cluster_info{job="corosync", instance="a:1", cluster_name="east"}', values: 1x2 stale}
+      - {series: 'up{job="corosync", instance="b:1"}', values: 1x2 0x70}
+      - {series: 'corosync_up{job="corosync", instance="b:1"}', values: 1x2 stale}
+      - {series: 'corosync_cluster_info{job="corosync", instance="b:1", cluster_name="east"}', values: 1x2 stale}
+      - {series: 'up{job="corosync", instance="c:1"}', values: 1x2 0x5 1x65}
+      - {series: 'corosync_up{job="corosync", instance="c:1"}', values: 1x2 stale _x5 1x65}
+      - {series: 'corosync_cluster_info{job="corosync", instance="c:1", cluster_name="west"}', values: 1x2 stale _x5 1x65}
+      - {series: 'up{job="corosync", instance="d:1"}', values: 1x72}
+      - {series: 'corosync_up{job="corosync", instance="d:1"}', values: 1x72}
+      - {series: 'corosync_cluster_info{job="corosync", instance="d:1", cluster_name="west"}', values: 1x72}
+    alert_rule_test:
+      - {alertname: CorosyncQuorumLost, eval_time: 3m}
+      - alertname: CorosyncQuorumLost
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: corosync, instance: "a:1"}
+            exp_annotations:
+              summary: A node has no quorum, or no node of its cluster shows a running corosync.
+              description: "a:1 shows no quorum, so its HA services stop, or it is fenced. Find the missing nodes with corosync-quorumtool -s. Do not lower the expected votes."
+              runbook_url: http://a:1/runbook#corosyncquorumlost
+          - exp_labels: {severity: critical, job: corosync, instance: "b:1"}
+            exp_annotations:
+              summary: A node has no quorum, or no node of its cluster shows a running corosync.
+              description: "b:1 shows no quorum, so its HA services stop, or it is fenced. Find the missing nodes with corosync-quorumtool -s. Do not lower the expected votes."
+              runbook_url: http://b:1/runbook#corosyncquorumlost
+      - {alertname: CorosyncExporterDown, eval_time: 7m}
+      - alertname: CorosyncExporterDown
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: corosync, instance: "a:1"}
+            exp_annotations:
+              summary: An exporter does not answer, so corosync on its node is not monitored.
+              description: "a:1 has not answered for five minutes. Check that the host is up, then the service prometheus-corosync-exporter."
+              runbook_url: /consoles/corosync-runbook.html#corosyncexporterdown
+          - exp_labels: {severity: warning, job: corosync, instance: "b:1"}
+            exp_annotations:
+              summary: An exporter does not answer, so corosync on its node is not monitored.
+              description: "b:1 has not answered for five minutes. Check that the host is up, then the service prometheus-corosync-exporter."
+              runbook_url: /consoles/corosync-runbook.html#corosyncexporterdown
+      - alertname: CorosyncQuorumLost
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: corosync, instance: "a:1"}
+            exp_annotations:
+              summary: A node has no quorum, or no node of its cluster shows a running corosync.
+              description: "a:1 shows no quorum, so its HA services stop, or it is fenced. Find the missing nodes with corosync-quorumtool -s. Do not lower the expected votes."
+              runbook_url: http://a:1/runbook#corosyncquorumlost
+          - exp_labels: {severity: critical, job: corosync, instance: "b:1"}
+            exp_annotations:
+              summary: A node has no quorum, or no node of its cluster shows a running corosync.
+              description: "b:1 shows no quorum, so its HA services stop, or it is fenced. Find the missing nodes with corosync-quorumtool -s. Do not lower the expected votes."
+              runbook_url: http://b:1/runbook#corosyncquorumlost
+
+  - name: east splits; north and south have the same node names, and each lacks another node
+    interval: 1m
+    input_series:
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster_name="east", node_id="1", node="pve1"}', values: 1x20}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="a:1", node_id="2", node="pve2"}', values: _x3 10+60x5 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster_name="east", node_id="2", node="pve2"}', values: 1x20}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="b:1", node_id="1", node="pve1"}', values: _x3 10+60x5 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="c:1", cluster_name="north", node_id="1", node="pve1"}', values: 1x20}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="c:1", node_id="2", node="pve2"}', values: 10+60x20}
+      - {series: 'corosync_local_node_info{job="corosync", instance="d:1", cluster_name="south", node_id="2", node="pve2"}', values: 1x20}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="d:1", node_id="1", node="pve1"}', values: 10+60x20}
+    alert_rule_test:
+      - {alertname: CorosyncSplitBrain, eval_time: 4m}
+      - alertname: CorosyncSplitBrain
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: corosync, cluster_name: east}
+            exp_annotations:
+              summary: The cluster has split into parts that both have quorum. Shared data is in danger.
+              description: "2 nodes of cluster east have quorum, but other nodes with quorum count them as missing. Unless fencing is under way, switch one part off before you repair the network."
+              runbook_url: /consoles/corosync-runbook.html#corosyncsplitbrain
+      - {alertname: CorosyncSplitBrain, eval_time: 9m}
+
+  - name: corosync ends on a and hangs on b, so c is at risk; d was reset
+    interval: 1m
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="a:1"}', values: 1 0x9}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1"}', values: 0 30+60x9}
+      - {series: 'corosync_up{job="corosync", instance="b:1"}', values: 1 0x9}
+      - {series: 'corosync_exporter_silence_seconds{job="corosync", instance="b:1"}', values: 2 30+60x9}
+      - {series: 'corosync_quorum_at_risk{job="corosync", instance="c:1"}', values: 0 1x9}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="d:1"}', values: 9000+60x70}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="d:1"}', values: 9000x70}
+    alert_rule_test:
+      - {alertname: CorosyncDown, eval_time: 2m}
+      - alertname: CorosyncDown
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: corosync, instance: "a:1"}
+            exp_annotations:
+              summary: Corosync is not running on a node, or accepts no connection.
+              description: "Corosync on a:1 is stopped or has crashed. See systemctl status corosync."
+              runbook_url: http://a:1/runbook#corosyncdown
+      - {alertname: CorosyncHung, eval_time: 1m}
+      - alertname: CorosyncHung
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: corosync, instance: "b:1"}
+            exp_annotations:
+              summary: Corosync is running on a node but does not answer.
+              description: "Corosync on b:1 hangs. Its services may still run while other nodes start them, too. Check on another node whether it was fenced."
+              runbook_url: http://b:1/runbook#corosynchung
+      - {alertname: CorosyncQuorumAtRisk, eval_time: 2m}
+      - alertname: CorosyncQuorumAtRisk
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: corosync, instance: "c:1"}
+            exp_annotations:
+              summary: The next failure may cost the cluster its quorum.
+              description: "c:1 has quorum, but the next failure may cost it. Postpone reboots, and bring back the votes that corosync-quorumtool -s lacks."
+              runbook_url: http://c:1/runbook#corosyncquorumatrisk
+      - alertname: CorosyncHostReset
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: corosync, instance: "d:1"}
+            exp_annotations:
+              summary: A machine stopped without a shutdown, and has booted again.
+              description: "d:1 booted within the last hour, after a reset. Read what it saw in /api/v1/report on its exporter."
+              runbook_url: http://d:1/runbook#corosynchostreset
+      - {alertname: CorosyncHostReset, eval_time: 61m}
