@@ -19,9 +19,9 @@ groups:
         annotations:
           summary: A node has no quorum, or no node of its cluster shows a running corosync.
           description: >-
-            {{ $labels.instance }} shows no quorum, so its HA services stop, or it is fenced.
-            Find the missing nodes with corosync-quorumtool -s. Do not lower the expected votes.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncquorumlost
+            {{ $labels.instance }} has no quorum, or no exporter of its cluster can tell.
+            Run corosync-quorumtool -s on the nodes. Do not lower the expected votes.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncquorumlost"
 
       # Quorum came back within the last ten minutes, and the loss was too short for the alert above.
       - alert: CorosyncQuorumLostBriefly

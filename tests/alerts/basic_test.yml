@@ -26,8 +26,8 @@ tests:
           - exp_labels: {severity: critical, job: corosync, instance: "a:1"}
             exp_annotations:
               summary: A node has no quorum, or no node of its cluster shows a running corosync.
-              description: "a:1 shows no quorum, so its HA services stop, or it is fenced. Find the missing nodes with corosync-quorumtool -s. Do not lower the expected votes."
-              runbook_url: http://a:1/runbook#corosyncquorumlost
+              description: "a:1 has no quorum, or no exporter of its cluster can tell. Run corosync-quorumtool -s on the nodes. Do not lower the expected votes."
+              runbook_url: /consoles/corosync-runbook.html#corosyncquorumlost
       - {alertname: CorosyncQuorumLost, eval_time: 6m}
       - alertname: CorosyncQuorumLostBriefly
         eval_time: 7m
@@ -62,13 +62,13 @@ tests:
           - exp_labels: {severity: critical, job: corosync, instance: "a:1"}
             exp_annotations:
               summary: A node has no quorum, or no node of its cluster shows a running corosync.
-              description: "a:1 shows no quorum, so its HA services stop, or it is fenced. Find the missing nodes with corosync-quorumtool -s. Do not lower the expected votes."
-              runbook_url: http://a:1/runbook#corosyncquorumlost
+              description: "a:1 has no quorum, or no exporter of its cluster can tell. Run corosync-quorumtool -s on the nodes. Do not lower the expected votes."
+              runbook_url: /consoles/corosync-runbook.html#corosyncquorumlost
           - exp_labels: {severity: critical, job: corosync, instance: "b:1"}
             exp_annotations:
               summary: A node has no quorum, or no node of its cluster shows a running corosync.
-              description: "b:1 shows no quorum, so its HA services stop, or it is fenced. Find the missing nodes with corosync-quorumtool -s. Do not lower the expected votes."
-              runbook_url: http://b:1/runbook#corosyncquorumlost
+              description: "b:1 has no quorum, or no exporter of its cluster can tell. Run corosync-quorumtool -s on the nodes. Do not lower the expected votes."
+              runbook_url: /consoles/corosync-runbook.html#corosyncquorumlost
       - {alertname: CorosyncExporterDown, eval_time: 7m}
       - alertname: CorosyncExporterDown
         eval_time: 9m
@@ -89,13 +89,13 @@ tests:
           - exp_labels: {severity: critical, job: corosync, instance: "a:1"}
             exp_annotations:
               summary: A node has no quorum, or no node of its cluster shows a running corosync.
-              description: "a:1 shows no quorum, so its HA services stop, or it is fenced. Find the missing nodes with corosync-quorumtool -s. Do not lower the expected votes."
-              runbook_url: http://a:1/runbook#corosyncquorumlost
+              description: "a:1 has no quorum, or no exporter of its cluster can tell. Run corosync-quorumtool -s on the nodes. Do not lower the expected votes."
+              runbook_url: /consoles/corosync-runbook.html#corosyncquorumlost
           - exp_labels: {severity: critical, job: corosync, instance: "b:1"}
             exp_annotations:
               summary: A node has no quorum, or no node of its cluster shows a running corosync.
-              description: "b:1 shows no quorum, so its HA services stop, or it is fenced. Find the missing nodes with corosync-quorumtool -s. Do not lower the expected votes."
-              runbook_url: http://b:1/runbook#corosyncquorumlost
+              description: "b:1 has no quorum, or no exporter of its cluster can tell. Run corosync-quorumtool -s on the nodes. Do not lower the expected votes."
+              runbook_url: /consoles/corosync-runbook.html#corosyncquorumlost
 
   - name: east splits; north and south have the same node names, and each lacks another node
     interval: 1m
