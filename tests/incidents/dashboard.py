@@ -26,9 +26,12 @@ def disagreements(judge, shown):
     """The dashboards show the present, and the alert remembers a little."""
     times = [time for time, names in shown.items() if judge.incident.name in names]
     alerts = judge.named(SPLIT)
-    ahead = judge.interval + len(judge.incident.watch.pause)
+    pause = judge.incident.watch.pause
+    ahead = judge.interval + len(pause)
+    # Agents send the samples of a pause afterwards. The dashboards show them, but no rule is evaluated on them.
+    unevaluated = range(pause.start, pause.stop + judge.interval) if pause and judge.incident.is_pushed else ()
     for time in times:
-        if not any(alert.start - ahead <= time < alert.end for alert in alerts):
+        if time not in unevaluated and not any(alert.start - ahead <= time < alert.end for alert in alerts):
             yield f'only the dashboard shows a split at {time}'
             break
     for alert in alerts:

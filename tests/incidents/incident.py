@@ -88,7 +88,7 @@ class Incident:
             for action, id in self.steps.get(now, []):
                 getattr(self.cluster, action)(id)
             self.truth.append(self._second() if now == 0 or now in busy else self.truth[-1])
-            if now in self.watch.pause:
+            if now in self.watch.pause and not self.is_pushed:  # an agent sends those samples afterwards
                 last_scraped.clear()  # a new process cannot mark the series of the old one as stale
                 continue
             for instance, phase in self._phases.items():
@@ -125,11 +125,11 @@ def _timed(story, now):
     return dict(steps)
 
 
-def batch(seed, size, only=None, pushed=0.25):
+def batch(seed, size, only=None):
     """A Watch and about `size` incidents. Seeds take turns: each interval, with and without a restart or a label.
 
-    `only` is the name of a story for all of them. `pushed` is the share of them whose nodes have agents;
-    those share no name, because the manual asks for the label `cluster` there.
+    `only` is the name of a story for all of them. A quarter more follow, whose nodes have agents.
+    Those share no name, because the manual asks for the label `cluster` there.
     """
     dice = random.Random(seed)
     interval = (15, 60)[seed % 2]
@@ -138,10 +138,11 @@ def batch(seed, size, only=None, pushed=0.25):
     end = 2700 if interval == 15 else 7200  # only the slow one sees reset alerts end
     watch = Watch(interval, end, pause, adds_label=seed % 8 in (0, 3, 5, 6))
     incidents = []
-    while len(incidents) < size:
+    while len(incidents) < size + size // 4:
+        is_pushed = len(incidents) >= size
         nodes, votes = (2, 'two_node') if only == 'split_for_two_minutes' else dice.choice(SHAPES)
         name, twins = f'cluster{len(incidents)}', []
-        has_twin = dice.random() < 0.15
+        has_twin = not is_pushed and dice.random() < 0.15
         for twin in range(1 + has_twin):
             number = len(incidents) + twin
             if twin and dice.random() < 0.5:
@@ -151,7 +152,7 @@ def batch(seed, size, only=None, pushed=0.25):
             story = dice.choice(stories.FAULTS + stories.PLANNED + stories.SPLITS * 4 * (votes == 'two_node'))
             story = getattr(stories, only) if only else story
             twins.append(Incident(dice, watch, number, story, cluster, not has_twin and dice.random() < 0.5,
-                                  is_pushed=not has_twin and random.Random(f'{seed} {name}').random() < pushed))
+                                  is_pushed))
         for incident in twins:
             incident.twins = twins
         incidents += twins
