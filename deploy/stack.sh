@@ -81,18 +81,17 @@ prometheus_says() { # QUERY, which has a result if this is true
 }
 
 stack_is_good() {
-  local count=${#nodes[@]} link
+  local count=${#nodes[@]} alerts link
   missing="not all nodes are scraped"
   prometheus_says "sum(up{job='corosync'}) == $count" || return
   missing="the cluster is not quorate, or the recording rules are not loaded"
   prometheus_says "cluster:corosync_quorate:min == 1 and cluster:corosync_members:max == $count" ||
     return
   missing="the alerts are not loaded"
-  curl --silent --max-time 5 "$prometheus_url/api/v1/rules?type=alert" |
-    grep -qF '"name":"CorosyncClusterQuorumLost"' || return
+  alerts=$(curl --silent --max-time 5 "$prometheus_url/api/v1/rules?type=alert") || return
+  grep -qF '"name":"CorosyncClusterQuorumLost"' <<<"$alerts" || return
   missing="the runbook's link in CorosyncClusterQuorumLost does not open"
-  link=$(curl --silent --max-time 5 "$prometheus_url/api/v1/rules?type=alert" |
-    grep -o '[^"]*#corosyncclusterquorumlost') || return
+  link=$(grep -o '[^"]*#corosyncclusterquorumlost' <<<"$alerts") || return
   curl --silent --max-time 5 --fail --output /dev/null "$link" || return
   missing="Prometheus does not know the Alertmanager"
   curl --silent --max-time 5 "$prometheus_url/api/v1/alertmanagers" |
