@@ -36,8 +36,8 @@ class StatisticsReaderTest : public WatchTest {
   }
 
   Calls calls_{Timing{}};
-  StatisticsReader reader_{calls_, Generation::v3_1,
-                           1h};  // a busy machine must not look like a busy network card
+  // A busy machine must not look like a busy network card.
+  StatisticsReader reader_{calls_, Generation::v3_1, /*slow_after=*/{}, /*usual=*/1h};
 };
 
 // ---- Links --------------------------------------------------------------------------------------
