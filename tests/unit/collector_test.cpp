@@ -132,6 +132,8 @@ TEST_F(CollectorTest, CallsAndSignalsOnItsOwnThread) {
   collector_->read({.has_provider = true});
   wait_until_done();
   EXPECT_EQ(fake_corosync::called_by(std::this_thread::get_id()), std::vector<std::string>{});
+  std::unique_lock lock{mutex_};  // the report can be taken before its signal comes
+  ASSERT_TRUE(rung_.wait_for(lock, 20s, [this] { return ringer_ != std::thread::id{}; }));
   EXPECT_NE(ringer_, std::this_thread::get_id());
 }
 
