@@ -747,8 +747,10 @@ TEST_F(ReadingsTest, AConnectionThatAnsweredWithAnErrorIsFinalizedAtOnce) {
 TEST_F(ReadingsTest, NoKeyOfAClientIsReadWhileNoneIsBehind) {
   fake_corosync::change(
       [](Cluster& cluster) { cluster.cmap["runtime.config.totem.knet_mtu"] = std::uint32_t{0}; });
-  // It stands for another program's connection.
-  const std::filesystem::path directory = "/dev/shm/qb-1-4194305-" + std::to_string(getpid());
+  // It stands for another program's connection. No process and no other test has that id.
+  constexpr pid_t most_pids = 4'194'304;
+  const std::filesystem::path directory =
+      "/dev/shm/qb-1-" + std::to_string(most_pids + getpid()) + "-1";
   std::filesystem::create_directory(directory);
   (void)read();
   const auto listings_within = [&](Duration time, bool is_behind) {
