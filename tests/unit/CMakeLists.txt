@@ -61,7 +61,7 @@ function(add_unit_tests name)
   endif()
   add_dependencies(unit_tests ${name})
   # One test for each executable: with a sanitizer, starting a process takes longer than most tests.
-  add_test(NAME ${name} COMMAND ${name})
+  add_test(NAME ${name} COMMAND ${name} --gtest_brief=1)
   set_tests_properties(${name} PROPERTIES LABELS unit TIMEOUT 1200)
   if(arg_THREADS)
     add_dependencies(thread_tests ${name})
