@@ -186,6 +186,18 @@ std::ptrdiff_t series_of(const std::string& page) {
 }
 
 // Measures one size of a cluster.
+// The readings after an event publish further states, and the first scrape of each renders it.
+double scrape_of_a_rendered_state(const Program& program) {
+  for (;;) {
+    const auto rendered = program.newest();
+    (void)program.scrape();
+    const double taken = timed([&] { (void)program.scrape(); });
+    if (program.newest() == rendered) {
+      return taken;
+    }
+  }
+}
+
 void growth(std::uint32_t nodes, std::uint32_t links, int count) {
   const Program program{cluster_of(nodes, links)};
   Renderer renderer{Build{.version = "1", .revision = "1"}};
@@ -200,7 +212,7 @@ void growth(std::uint32_t nodes, std::uint32_t links, int count) {
     event.push_back(microseconds(program.published(ring) - start));
     std::this_thread::sleep_for(between_events + 20us * nodes);
     first_scrape.push_back(timed([&] { (void)program.scrape(); }));
-    next_scrape.push_back(timed([&] { (void)program.scrape(); }));
+    next_scrape.push_back(scrape_of_a_rendered_state(program));
     const auto newest = program.newest();
     const std::shared_ptr<const ClusterState> state{newest, &newest->state};
     render.push_back(
