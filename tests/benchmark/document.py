@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Writes measured sections into a document. One line of the document says when, at which commit and on which machine
-its figures were measured; a section of another commit or machine gets such a line of its own."""
+"""Writes measured sections into a document. One line of the document says when, with which version and on which machine
+its figures were measured; a section of another day, version or machine gets such a line of its own."""
 
 import dataclasses
 import datetime
@@ -8,36 +8,33 @@ import fcntl
 import os
 import pathlib
 import re
-import subprocess
 import textwrap
 
 WIDTH = 130
 UNMEASURED = 'Not measured yet.'
 _OLDER = '**From another run:** '
-_ORIGIN = re.compile(r'^Measured on (\d{4}-\d\d-\d\d) at commit (.+?), on (.+)\.$', re.MULTILINE)
+_ORIGIN = re.compile(r'^Measured on (\d{4}-\d\d-\d\d) with version (.+?), on (.+)\.$', re.MULTILINE)
 
 
 @dataclasses.dataclass(frozen=True)
 class Origin:
-    date: str = dataclasses.field(compare=False)
-    commit: str
+    date: str
+    version: str
     machine: str
 
     @staticmethod
     def now(repository):
-        def git(*words):
-            return subprocess.run(['git', *words], cwd=repository, capture_output=True, text=True).stdout.strip()
-        # Ignore documents, because a measurement itself changes one.
-        changed = git('status', '--porcelain', '--', ':!docs', ':!*.md')
+        # Not the commit, because a reader of the package cannot look that up.
+        version = re.search(r'project\([^)]*VERSION (\d[.\d]*)', (repository / 'CMakeLists.txt').read_text())[1]
         processor = re.search(r'^model name\s*: (.*)|\Z', pathlib.Path('/proc/cpuinfo').read_text(), re.MULTILINE)[1]
         return Origin(
             f'{datetime.datetime.now(datetime.timezone.utc):%Y-%m-%d}',
-            (git('rev-parse', '--short=7', 'HEAD') or 'unknown') + (' with changes' if changed else ''),
+            version,
             f"{os.cpu_count()} cores ({processor or 'unknown processor'}) with Linux "
             + '.'.join(os.uname().release.split('.')[:2]))
 
     def __str__(self):
-        return f'Measured on {self.date} at commit {self.commit}, on {self.machine}.'
+        return f'Measured on {self.date} with version {self.version}, on {self.machine}.'
 
 
 def section(title, text):

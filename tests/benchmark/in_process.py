@@ -27,7 +27,7 @@ def events(quick):
     lost = storm['callbacks'] - storm['counted']
     text = (
         f"On a fake corosync, a change of the membership is published after {_milliseconds(calm['unasked.published.p50'])} "
-        f"(p99: {_milliseconds(calm['unasked.published.p99'])}), and on the page after "
+        f"(p99: {_milliseconds(calm['unasked.published.p99'])}), and in the metrics after "
         f"{_milliseconds(calm['asked.shown.p50'])}. At {storm['callbacks'] / storm['seconds']:,.0f} callbacks a second, "
         f"the state is at most {_milliseconds(storm['behind'])} behind.")
     if lost or storm['changes'] != storm['rings'] or (storm['behind'] > MOST_BEHIND and not quick):
@@ -45,9 +45,9 @@ def growth(quick):
         more.append([f'{nodes}, {links}', *(_milliseconds(figures[name]) for name in ('scrape.first.p99', 'scrape.next.p50'))])
     return '\n\n'.join([
         'Medians on a fake corosync, without gzip. An event lasts from the callback until the new state is published.',
-        bench.table(['nodes, links', 'series', 'page', 'event', 'scrape'], rows),
+        bench.table(['nodes, links', 'series', 'size of the metrics', 'event', 'scrape'], rows),
         bench.REST,
-        bench.table(['nodes, links', 'p99 of a scrape', 'scrape of the cached page'], more)])
+        bench.table(['nodes, links', 'p99 of a scrape', 'a second scrape of the same state'], more)])
 
 
 def micro(quick):

@@ -20,8 +20,9 @@ def measure(quick):
             cpu = (bench.own_cpu(exporter.pid) - before) * 60 / seconds
         # The first reading also connects and reads the nodelist.
         first, *times = _readings(log)
-    return (f'On one of {nodes} real nodes with one link, the first reading takes {bench.figure(first)} ms. The next '
-            f'{len(times)} take {bench.figure(statistics.median(times))} ms (longest: {bench.figure(max(times))} ms). '
+    return (f'A reading is the series of requests to corosync at one poll. On one of {nodes} real nodes with one link, the '
+            f'first reading also connects, and takes {bench.figure(first)} ms. The next {len(times)} readings take a median of '
+            f'{bench.figure(statistics.median(times))} ms each (longest: {bench.figure(max(times))} ms). '
             f'Without scrapes, the exporter uses {bench.milliseconds(cpu)} of CPU a minute there.')
 
 
