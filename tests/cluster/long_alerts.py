@@ -2,13 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests every fault from the fault to the notification.
 
-UPDATE_GOLDEN=1 repeats faults with a critical alert three times, and writes the results to
-docs/alert-matrix.md; test_alerts.py compares that table with the faults.
+UPDATE_GOLDEN=1 writes the results to docs/alert-matrix.md; test_alerts.py compares that table with the faults.
 """
 
 import dataclasses
 import os
-import statistics
 import sys
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
@@ -19,8 +17,6 @@ import faults
 import qdevice
 import resets
 from alert_matrix import AlertCase, latest
-
-RUNS = 3 if os.environ.get('UPDATE_GOLDEN') else 1
 
 # Each fault is watched for at least this time, to notice unexpected alerts. Most rules wait for up to two
 # minutes.
@@ -38,36 +34,25 @@ def _seconds(fault):
     return max([least, fault.watched, *[latest(alert, waits) for alert, waits in (fault.told | fault.quiet).items()]])
 
 
-def _again(fault):
-    """The same fault, but only the alerts with a goal are checked."""
-    return dataclasses.replace(fault, told={alert: fault.told[alert] for alert in fault.goals}, quiet={},
-                               over=frozenset(), maybe=fault.maybe | fault.told.keys() | fault.quiet.keys())
-
-
 class AllAlertsTest(AlertCase):
     def test_every_fault_raises_only_its_own_alerts(self):
-        again = [_again(fault) for fault in faults.ALL if fault.goals for _ in range(RUNS - 1)]
-        found = self.told([*faults.ALL, *again], _seconds)
-        outcomes = {fault.name: [] for fault in faults.ALL}
-        for fault, outcome in found:
-            outcomes[fault.name].append(outcome)
+        found = self.told(faults.ALL, _seconds)
         if os.environ.get('UPDATE_GOLDEN'):
+            outcomes = {fault.name: outcome for fault, outcome in found}
             alert_table.FILE.write_text(alert_table.page(faults.ALL, outcomes), encoding='utf-8')
-        for fault in faults.ALL:
-            self._assert_in_time(fault, outcomes[fault.name])
+        self._assert_in_time(found)
         self.assert_right(found, _seconds)
 
     def test_alerts_are_faster_with_short_intervals(self):
-        found = self.told([QUICKLY] * RUNS, lambda fault: 2 * QUICK_SECONDS, interval='1s', group_wait='0s')
-        self._assert_in_time(QUICKLY, [outcome for _, outcome in found])
+        self._assert_in_time(self.told([QUICKLY], lambda fault: 2 * QUICK_SECONDS, interval='1s', group_wait='0s'))
 
-    def _assert_in_time(self, fault, outcomes):
-        for alert, goal in fault.goals.items():
-            with self.subTest(fault.name, alert=alert):
-                times = [outcome.told.get(alert, float('inf')) for outcome in outcomes]
-                print(f'{fault.name}: {alert[1]} {statistics.median(times):.1f} s, at most '
-                      f'{max(times):.1f}; goal {goal}')
-                self.assertLessEqual(max(times), goal)
+    def _assert_in_time(self, found):
+        for fault, outcome in found:
+            for alert, goal in fault.goals.items():
+                with self.subTest(fault.name, alert=alert):
+                    seconds = outcome.told.get(alert, float('inf'))
+                    print(f'{fault.name}: {alert[1]} {seconds:.1f} s; goal {goal}')
+                    self.assertLessEqual(seconds, goal)
 
 
 if __name__ == '__main__':

@@ -1,17 +1,18 @@
 # SPDX-License-Identifier: Apache-2.0
 """Writes docs/alert-matrix.md: the alerts that each fault raises, and their times."""
 
+import datetime
 import pathlib
 import re
-import statistics
 
 FILE = pathlib.Path(__file__).resolve().parents[2] / 'docs' / 'alert-matrix.md'
 
 _HEAD = '''\
 # Which fault raises which alert
 
-The notifications for each fault, with the [seconds](alert-time.md) until each: once, or the median and the longest of three runs. The names lack
-their prefix `Corosync`. Other alerts may fire, but are inhibited or only `info`.
+The table lists the notifications that each fault causes. The number after an alert is the time from the first step of the fault to the notification, [in seconds](alert-time.md).
+It comes from a single run, so yours may differ by a scrape and an evaluation. The names of the alerts are shown without their prefix `Corosync`.
+Other alerts may fire, too, but Alertmanager inhibits them, or they have only the severity `info`.
 
 The times come from real clusters in network namespaces, with [the rules and routes as shipped](../deploy/prometheus/README.md). Unless a row says
 otherwise, a cluster has three nodes and the default `token`, and Prometheus reaches it over a separate network.
@@ -21,30 +22,33 @@ otherwise, a cluster has three nodes and the default `token`, and Prometheus rea
 '''
 
 _FOOT = '''
-`UPDATE_GOLDEN=1 tests/cluster/long_alerts.py` measures and writes this page.
+To measure the times again and rewrite this document, run this as root. It takes more than an hour.
+
+```sh
+tests/run -R cluster_alerts    # installs the packages, and builds the program
+UPDATE_GOLDEN=1 setarch -R tests/cluster/long_alerts.py
+```
+
+Measured on {date} with this command.
 '''
 
 
 def page(faults, outcomes):
-    """The page with the alerts of the faults, and the times from `outcomes`: {fault's name: [Outcome]}."""
-    return _HEAD + ''.join(_row(fault, outcomes.get(fault.name, [])) for fault in faults) + _FOOT
+    """The page with the alerts of the faults, and the times from `outcomes`: {fault's name: Outcome}."""
+    rows = ''.join(_row(fault, outcomes[fault.name].told if fault.name in outcomes else {}) for fault in faults)
+    return _HEAD + rows + _FOOT.format(date=datetime.date.today())
 
 
 def without_times(text):
-    return re.sub(r' \d+(?: \(\d+\))?(?=,| \|)', '', text)
+    return re.sub(r' \d+(?=,| \|)|Measured on .*', '', text)
 
 
-def _row(fault, outcomes):
-    cells = [[_said(which, [outcome.told for outcome in outcomes])
-              for which in fault.told if which[0] == severity]
+def _row(fault, times):
+    cells = [[_said(which, times) for which in fault.told if which[0] == severity]
              for severity in ('critical', 'warning')]
     return f'| {" | ".join([fault.name, *map(", ".join, cells)])} |\n'
 
 
-def _said(which, outcomes):
-    times = [times[which] for times in outcomes if which in times]
+def _said(which, times):
     name = which[1].removeprefix('Corosync')
-    if not times:
-        return name
-    longest = f' ({max(times):.0f})' if len(times) > 1 else ''
-    return f'{name} {statistics.median(times):.0f}{longest}'
+    return f'{name} {times[which]:.0f}' if which in times else name

@@ -395,7 +395,7 @@ STUCK_SYNC = Fault(
     quiet=warning('CorosyncMemberMissing', 180))
 
 ENDLESS_SYNCS = Fault(
-    'two of three nodes do not hear each other', _deafen_1_and_3,
+    'two nodes do not hear each other, but both hear the third', _deafen_1_and_3,
     critical('CorosyncQuorumLost', 30) | critical('CorosyncSyncStuck', 120) | warning('CorosyncQuorumAtRisk', 120),
     # Which of them fires depends on whether the first sync without node 3 ends.
     maybe=frozenset(warning('CorosyncLinkDown', 0) | warning('CorosyncMemberMissing', 0)))
@@ -477,12 +477,12 @@ ALL = [
           # It runs for a moment each time. Whether a scrape sees that decides when these come, and which inhibits which.
           maybe=frozenset(warning('CorosyncDown', 0) | warning('CorosyncQuorumAtRisk', 0)
                           | warning('CorosyncMemberMissing', 0) | warning('CorosyncTokenLosses', 0))),
-    Fault('corosync is killed on both nodes of a cluster that once had four', _kill_1_and_2,
+    Fault('two of four nodes are removed, and corosync is then killed on the other two', _kill_1_and_2,
           critical('CorosyncClusterQuorumLost', 15) | warning('CorosyncDown', 120),
           nodes=4, history=_shrink_to_two, goals=critical('CorosyncClusterQuorumLost', 75)),
     Fault('a client of corosync stops reading while another one sends', _stop_a_client_of_1,
           warning('CorosyncClientStuck', 30), goals=warning('CorosyncClientStuck', 120), watched=300),
-    Fault('the exporter is killed on a node', _kill_exporter_3,
+    Fault('the exporter ends on one node, and is not restarted', _kill_exporter_3,
           warning('CorosyncExporterDown', 300)),
     Fault('corosync refuses the exporter of a node', _restart_exporter_3_as_nobody,
           warning('CorosyncReadingFails', 300)),
@@ -505,6 +505,6 @@ ALL = [
           _restart_one_after_the_other, info('CorosyncQuorumLostBriefly', RESTART_SECONDS)),
     Fault(f'all machines are rebooted one after the other, for {REBOOT_SECONDS} s each and '
           f'{LOOK_SECONDS} s apart', _reboot_one_after_the_other, prepare=_keep_records),
-    Fault('the same twice: six reboots', _reboot_all_twice, prepare=_keep_records),
+    Fault('all machines are rebooted one after the other, twice', _reboot_all_twice, prepare=_keep_records),
     NOTHING,
 ]
