@@ -13,11 +13,12 @@ constexpr auto table = std::to_array<Check>({
     {.name = "will_not_start",
      .severity = Severity::warning,
      .find = will_not_start,
-     .finds = "Corosync will refuse corosync.conf at its next start. The finding names the line, a "
-              "name that does not resolve, or "
-              "the conflict: usually a quorum device beside `two_node`, `last_man_standing`, "
-              "`auto_tie_breaker` or `allow_downscale`, or one without the `votes` that "
-              "`expected_votes` or weighted nodes require. A reload only logs such a conflict.",
+     .finds =
+         "Corosync will refuse corosync.conf at its next start. The finding names the wrong line, "
+         "a name that does not resolve, or a conflict between options. The usual conflict is a "
+         "quorum device beside `two_node`, `last_man_standing`, `auto_tie_breaker` or "
+         "`allow_downscale`. A quorum device also needs its own `votes` if you set "
+         "`expected_votes`, or if a node has several votes. A reload only logs such a conflict.",
      .remedy = "Correct the file and reload, or make the name resolve, before any node restarts.",
      .source = "corosync's `exec/coroparse.c`, `logconfig.c`, `totemconfig.c` and `votequorum.c`"},
     {.name = "restart_changes",
@@ -34,10 +35,13 @@ constexpr auto table = std::to_array<Check>({
      .severity = Severity::warning,
      .find = node_listed_twice,
      .finds = "Two entries of the node list have the same `nodeid`, name or address. A reload "
-              "accepts that. With an id twice, no node starts again. With a name or an address "
-              "twice, that node may start as the other entry, and stay alone.",
-     .remedy = "Correct or remove the wrong entry, and reload, before any node restarts. With an "
-               "id twice, restart the cluster instead: the reload may cut that node off.",
+              "accepts that. But if an id occurs twice, corosync no longer starts on any node. If "
+              "a name or an address occurs twice, that node may start as the other entry, and then "
+              "cannot join the others.",
+     .remedy =
+         "First correct or remove the wrong entry on all nodes, before any node restarts. If a "
+         "name or an address occurred twice, then reload. If an id occurred twice, do not reload, "
+         "because that may cut the node off: restart the whole cluster with the corrected file.",
      .source = "`find_local_node` and `check_for_duplicate_nodeids` in corosync's "
                "`exec/totemconfig.c`"},
     {.name = "loopback_address",
@@ -62,23 +66,23 @@ constexpr auto table = std::to_array<Check>({
     {.name = "option_disabled",
      .severity = Severity::warning,
      .find = option_disabled,
-     .finds = "An option is configured, and corosync has turned it off or will do so at its next "
-              "start: `two_node` beside `auto_tie_breaker`; `auto_tie_breaker` with an odd number "
-              "of votes and no `wait_for_all`, or with an invalid `auto_tie_breaker_node`. Also "
-              "`two_node` or a quorum device that is blocked by an option which was removed from "
-              "the file, but stays in force until corosync restarts.",
+     .finds =
+         "An option is configured, but corosync has turned it off, or will do so at its next "
+         "start. It turns `two_node` off beside `auto_tie_breaker`. It turns `auto_tie_breaker` "
+         "off if `auto_tie_breaker_node` is invalid, or if the number of votes is odd and "
+         "`wait_for_all` is off. An option that you have removed from the file stays in force "
+         "until corosync restarts, so it may still block `two_node` or a quorum device.",
      .remedy = "Remove the option, or add what it needs. Only `two_node` and the votes change with "
                "a reload; the other options need a restart of the whole cluster.",
      .source = "`votequorum_readconfig` in corosync's `exec/votequorum.c`"},
     {.name = "slower_than_watchdog",
      .severity = Severity::warning,
      .find = slower_than_watchdog,
-     .finds =
-         "After a crash, a new membership takes more than three quarters of "
-         "`--fencing.watchdog-timeout`, so the other nodes may be reset, too. It takes `token` "
-         "and `consensus`, and at least 1.2 times the `timeout` of a quorum device. With "
-         "corosync's "
-         "defaults and a watchdog of 60 s, this begins at 29 nodes.",
+     .finds = "After a crash, a new membership takes more than three quarters of "
+              "`--fencing.watchdog-timeout`, so the other nodes may be reset, too. A new "
+              "membership takes `token` plus `consensus`. With a quorum device, it takes 1.2 times "
+              "the device's `timeout` if that is longer. With corosync's defaults and a watchdog "
+              "of 60 s, this warning begins at 29 nodes.",
      .remedy = "Lower the timeout that the finding names. From pve-cluster 9.1.0 on, Proxmox VE "
                "creates clusters with `token_coefficient: 125`.",
      .source = "Proxmox VE Administration Guide, \"Changing the Token Coefficient\""},
@@ -137,10 +141,10 @@ constexpr auto table = std::to_array<Check>({
      .find = device_does_not_fit,
      .finds = "The algorithm of the quorum device does not fit the cluster. `ffsplit` is meant for "
               "an even number of nodes, and corosync-qdevice runs it only if the device and each "
-              "node have exactly one vote. `lms` needs one vote less than all nodes together; with "
-              "fewer, two parts may both have quorum after a restart.",
-     .remedy = "Set the device's `votes` to 1 for `ffsplit`, and remove it for `lms`. With an odd "
-               "number of nodes, remove the device or use `lms`.",
+              "node have exactly one vote. With `lms`, the device must have one vote less than all "
+              "nodes together. If it has fewer, two parts may both have quorum after a restart.",
+     .remedy = "For `ffsplit`, set the device's `votes` to 1. For `lms`, remove the device's line "
+               "`votes`. With an odd number of nodes, remove the device or use `lms`.",
      .source = "corosync-qdevice(8)"},
     {.name = "last_man_standing_unsafe",
      .severity = Severity::info,
@@ -168,8 +172,8 @@ constexpr auto table = std::to_array<Check>({
      .find = not_encrypted,
      .finds = "The traffic between the nodes is not encrypted.",
      .remedy = "Create a key with corosync-keygen, copy it to all nodes, and set `crypto_cipher` "
-               "and `crypto_hash`. Corosync 3 encrypts only with the transport `knet`. With "
-               "another transport, the change needs a restart of the whole cluster.",
+               "and `crypto_hash`. Corosync 3 encrypts only with the transport `knet`. If you use "
+               "another transport, switch to `knet`; that needs a restart of the whole cluster.",
      .source = "corosync.conf(5)"},
 });
 static_assert(std::ranges::is_sorted(table, {}, &Check::severity));

@@ -38,7 +38,8 @@ inline constexpr auto connection_and_self_table = std::to_array<Description>({
     {.name = "corosync_down_seconds",
      .lifetime = Lifetime::kept,
      .help = "How long corosync has not been running, as far as observed; 0 while it is up.",
-     .more = "Absent while it hangs, or may be running although the exporter cannot connect."},
+     .more =
+         "Absent if corosync hangs, or if the exporter cannot connect for a reason of its own."},
     {.name = "corosync_exporter_build_info",
      .labels = "version revision",
      .lifetime = Lifetime::kept,
@@ -76,7 +77,7 @@ inline constexpr auto connection_and_self_table = std::to_array<Description>({
              "connection."},
     {.name = "corosync_exporter_time_seconds",
      .lifetime = Lifetime::kept,
-     .help = "System time of this node, on the same clock as the timestamps on this page.",
+     .help = "System time of this node, on the same clock as the timestamps in these metrics.",
      .more = "Subtract a timestamp from it to get its age."},
     {.name = "corosync_exporter_calls_cancelled_total",
      .labels = "call",
@@ -161,8 +162,10 @@ inline constexpr auto cluster_table = std::to_array<Description>({
     {.name = "corosync_quorum_overdue_seconds",
      .lifetime = Lifetime::kept,
      .help = "How long this node has lacked quorum although it should have it; 0 while quorate.",
-     .more = "Quorum is due at once after a loss, 90 s after a start, and 10 s after the end of a "
-             "corosync that the others needed. Absent while it is not due, or unknown."},
+     .more = "It counts from the moment when a running corosync loses quorum. After a start of "
+             "corosync or the exporter, it counts only after 90 s. If this node's corosync ends, "
+             "and the other nodes needed its vote for quorum, it counts after 10 s. Otherwise it "
+             "is absent."},
     {.name = "corosync_quorum_lost_since_start",
      .lifetime = Lifetime::present,
      .help =
@@ -181,8 +184,9 @@ inline constexpr auto cluster_table = std::to_array<Description>({
      .labels = "node_id node",
      .lifetime = Lifetime::reading,
      .help = "Whether the other members stay quorate if this member stops now.",
-     .more =
-         "As [may-stop](api.md#may-a-node-stop) answers; with `allow_downscale`, if it crashes."},
+     .more = "This is the answer of [may-stop](api.md#may-a-node-stop), with one difference: with "
+             "`allow_downscale`, this metric assumes a crash of the member, and may-stop a clean "
+             "stop."},
     {.name = "corosync_membership_changes_total",
      .lifetime = Lifetime::kept,
      .help = "Observed changes of the ring, that is of the membership."},
@@ -216,7 +220,8 @@ inline constexpr auto cluster_table = std::to_array<Description>({
      .labels = "node_id node",
      .lifetime = Lifetime::present,
      .help = "How long this node has had quorum without that node, as far as observed.",
-     .more = "Only for missing nodes, while the membership is settled."},
+     .more = "The labels name the missing node. The series exists only while the exporter's node "
+             "has quorum and a settled membership. After a loss of quorum, it starts at 0 again."},
     {.name = "corosync_node_config_outdated",
      .labels = "node_id node",
      .lifetime = Lifetime::reading,
@@ -269,8 +274,8 @@ inline constexpr auto votes_table = std::to_array<Description>({
      .labels = "node_id node",
      .lifetime = Lifetime::reading,
      .help = "Whether a quorum device is registered on the member.",
-     .more =
-         "0 if the cluster has none, like the next three; `corosync_qdevice_info` is then absent."},
+     .more = "If the cluster has no quorum device, this family and the next three are 0, and "
+             "`corosync_qdevice_info` is absent."},
     {.name = "corosync_qdevice_alive",
      .labels = "node_id node",
      .lifetime = Lifetime::reading,
@@ -287,7 +292,7 @@ inline constexpr auto votes_table = std::to_array<Description>({
     {.name = "corosync_qdevice_votes",
      .lifetime = Lifetime::reading,
      .help = "Votes of the quorum device, whether it casts them or not.",
-     .more = "Absent if corosync.conf has none."},
+     .more = "Absent if corosync.conf has no quorum device."},
     {.name = "corosync_qdevice_info",
      .labels = "model host algorithm",
      .lifetime = Lifetime::reading,
@@ -328,8 +333,9 @@ inline constexpr auto links_table = std::to_array<Description>({
      .labels = "node_id node link",
      .lifetime = Lifetime::reading,
      .help = "Round trip time of the link to the node, as a moving average.",
-     .more = "knet rounds it down: after half an hour, a rise of up to 2 ms does not show, unless "
-             "you lower `knet_ping_precision`. Absent while the link is down.",
+     .more = "knet rounds this average down. So once a link has been up for half an hour, a rise "
+             "of up to 2 ms no longer shows, unless you lower `knet_ping_precision`. Absent while "
+             "the link is down.",
      .key = "stats.knet.nodeN.linkL.latency_ave"},
     {.name = "corosync_link_latency_max_seconds",
      .labels = "node_id node link",
