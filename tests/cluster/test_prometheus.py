@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Debian's Prometheus scrapes the exporter."""
 
+import pathlib
+import re
 import subprocess
 import sys
 
@@ -10,6 +12,8 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 import case
 from prometheus import WithPrometheus
 from waiting import wait_until
+
+README = (pathlib.Path(__file__).resolve().parents[2] / 'README.md').read_text(encoding='utf-8')
 
 CONF = '''
 global:
@@ -43,6 +47,19 @@ class PrometheusTest(WithPrometheus, case.ClusterCase):
         wait_until(lambda: self.query('corosync_up == 0 and up{job="corosync"} == 1 '
                                       'unless corosync_quorate') == [0], 5,
                    'corosync_up is 0, and corosync_quorate is absent')
+
+    def test_the_readme_shows_real_metrics_and_an_alert_that_works(self):
+        shown, alert = (re.search(rf'(?s)```{kind}\n(.*?)\n```', README)[1] for kind in ('text', 'promql'))
+        exporter = self.start_connected_exporter(1)
+        self.start_prometheus(CONF.format(port=exporter.port))
+        wait_until(lambda: self.query('corosync_quorate') == [1], 30, 'Prometheus has the verdict')
+        self.assertEqual(self.query(alert), [])
+
+        self.lab.kill(2)
+        self.lab.kill(3)
+
+        wait_until(lambda: self.query(alert), 30 + case.RETURN_SECONDS, 'the alert has a result')
+        self.assertEqual(set(shown.splitlines()) - set(exporter.page().text.splitlines()), set())
 
 
 if __name__ == '__main__':
