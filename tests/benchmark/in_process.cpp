@@ -185,7 +185,6 @@ std::ptrdiff_t series_of(const std::string& page) {
   return count;
 }
 
-// Measures one size of a cluster.
 // The readings after an event publish further states, and the first scrape of each renders it.
 double scrape_of_a_rendered_state(const Program& program) {
   for (;;) {
@@ -198,6 +197,7 @@ double scrape_of_a_rendered_state(const Program& program) {
   }
 }
 
+// Measures one size of a cluster.
 void growth(std::uint32_t nodes, std::uint32_t links, int count) {
   const Program program{cluster_of(nodes, links)};
   Renderer renderer{Build{.version = "1", .revision = "1"}};
