@@ -13,6 +13,7 @@ _HEAD = '''\
 The table lists the notifications that each fault causes. The number after an alert is the time from the first step of the fault to the notification, [in seconds](alert-time.md).
 It comes from a single run, so yours may differ by a scrape and an evaluation. The names of the alerts are shown without their prefix `Corosync`.
 Other alerts may fire, too, but Alertmanager inhibits them, or they have only the severity `info`.
+The table also leaves out notifications that a fault causes only sometimes, such as CorosyncSyncStuck when two nodes do not hear each other.
 
 The times come from real clusters in network namespaces, with [the rules and routes as shipped](../deploy/prometheus/README.md). Unless a row says
 otherwise, a cluster has three nodes and the default `token`, and Prometheus reaches it over a separate network.

@@ -178,6 +178,15 @@ def _restart_3(cluster):
     cluster.lab.start(3)
 
 
+def _restart_3_again_and_again(cluster):
+    for _ in range(FLAPS):
+        cluster.lab.stop(3)
+        cluster.exporters[1].wait_for('corosync_link_connected', 0, CHANGE_SECONDS, node_id='3', link='0')
+        cluster.lab.start(3)
+        cluster.exporters[1].wait_for('corosync_members', 3, CHANGE_SECONDS)
+        cluster.exporters[1].wait_for('corosync_link_connected', 1, CHANGE_SECONDS, node_id='3', link='0')
+
+
 def _kill_exporter_3(cluster):
     cluster.exporters[3].kill()
 
@@ -315,9 +324,7 @@ def _start_3_with_an_older_version(cluster):
     conf = cluster.lab.conf()
     cluster.lab.stop(3)
     cluster.lab.reload(conf.replace('config_version: 1', 'config_version: 2'), {3: conf})
-    for _ in range(FLAPS):
-        subprocess.run(cluster.lab.command(3, 'corosync', '-f'), capture_output=True, timeout=30)
-        cluster.exporters[1].wait_for('corosync_link_connected', 0, CHANGE_SECONDS, node_id='3', link='0')
+    subprocess.run(cluster.lab.command(3, 'corosync', '-f'), capture_output=True, timeout=30)
 
 
 def _reset_3(cluster):
@@ -396,9 +403,10 @@ STUCK_SYNC = Fault(
 
 ENDLESS_SYNCS = Fault(
     'two nodes do not hear each other, but both hear the third', _deafen_1_and_3,
-    critical('CorosyncQuorumLost', 30) | critical('CorosyncSyncStuck', 120) | warning('CorosyncQuorumAtRisk', 120),
-    # Which of them fires depends on whether the first sync without node 3 ends.
-    maybe=frozenset(warning('CorosyncLinkDown', 0) | warning('CorosyncMemberMissing', 0)))
+    critical('CorosyncQuorumLost', 30) | warning('CorosyncQuorumAtRisk', 120),
+    # Now and then, corosync completes one of its syncs. That decides which of these fire, and when.
+    maybe=frozenset(critical('CorosyncSyncStuck', 0) | warning('CorosyncLinkDown', 0)
+                    | warning('CorosyncMemberMissing', 0)))
 
 ALL = [
     ALL_APART,
@@ -472,11 +480,14 @@ ALL = [
           quiet=warning('CorosyncMemberMissing', 180)),
     Fault('corosync is restarted on one node', _restart_3,
           info('CorosyncQuorumLostBriefly', 0)),
-    Fault(f'a node with an older config_version starts {FLAPS} times, and exits', _start_3_with_an_older_version,
-          warning('CorosyncMembershipFlapping', 0),
-          # It runs for a moment each time. Whether a scrape sees that decides when these come, and which inhibits which.
-          maybe=frozenset(warning('CorosyncDown', 0) | warning('CorosyncQuorumAtRisk', 0)
-                          | warning('CorosyncMemberMissing', 0) | warning('CorosyncTokenLosses', 0))),
+    Fault(f'corosync is restarted on one node {FLAPS} times', _restart_3_again_and_again,
+          warning('CorosyncMembershipFlapping', 0) | warning('CorosyncLinkFlapping', 0),
+          # Only if one of its starts lasts long enough for its exporter to see it without quorum.
+          maybe=frozenset(info('CorosyncQuorumLostBriefly', 0))),
+    # It often exits in the middle of its first sync, so the others need not announce that it has joined or left.
+    Fault('a node with an older config_version starts, and exits', _start_3_with_an_older_version,
+          warning('CorosyncDown', 120) | warning('CorosyncQuorumAtRisk', 120),
+          quiet=warning('CorosyncMemberMissing', 180)),
     Fault('two of four nodes are removed, and corosync is then killed on the other two', _kill_1_and_2,
           critical('CorosyncClusterQuorumLost', 15) | warning('CorosyncDown', 120),
           nodes=4, history=_shrink_to_two, goals=critical('CorosyncClusterQuorumLost', 75)),
