@@ -481,9 +481,8 @@ ALL = [
     Fault('corosync is restarted on one node', _restart_3,
           info('CorosyncQuorumLostBriefly', 0)),
     Fault(f'corosync is restarted on one node {FLAPS} times', _restart_3_again_and_again,
-          warning('CorosyncMembershipFlapping', 0) | warning('CorosyncLinkFlapping', 0),
-          # Only if one of its starts lasts long enough for its exporter to see it without quorum.
-          maybe=frozenset(info('CorosyncQuorumLostBriefly', 0))),
+          warning('CorosyncMembershipFlapping', 0) | warning('CorosyncLinkFlapping', 0)
+          | info('CorosyncQuorumLostBriefly', 0)),
     # It often exits in the middle of its first sync, so the others need not announce that it has joined or left.
     Fault('a node with an older config_version starts, and exits', _start_3_with_an_older_version,
           warning('CorosyncDown', 120) | warning('CorosyncQuorumAtRisk', 120),
