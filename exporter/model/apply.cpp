@@ -171,9 +171,13 @@ class Transition {
   void operator()(const RingActivityRead& event) {
     if (heard()) {
       Present& present = *state_.present;
-      const auto token = present.running ? present.running->token_timeout : std::nullopt;
-      present.settlement.see_activity(event.activity, token.value_or(std::chrono::milliseconds{}),
-                                      now_);
+      RingRules rules;
+      if (const auto& running = present.running) {
+        rules = {.token_timeout = running->token_timeout.value_or(std::chrono::milliseconds{}),
+                 .fail_recv_const = running->fail_recv_const,
+                 .has_two_nodes = running->nodes.size() == 2};
+      }
+      present.settlement.see_activity(event.activity, rules, now_);
     }
   }
 

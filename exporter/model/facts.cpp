@@ -46,15 +46,19 @@ std::optional<RingActivity> activity_of(const Totem& totem) {
       rings == totem.entered.end()) {
     return std::nullopt;
   }
-  RingActivity activity{.tokens = tokens->second,
-                        .joins = joins->second,
-                        .rings = rings->second,
-                        .network_fault = totem.network_fault == true,
-                        .lag = totem.lag};
-  if (const auto found = totem.entered.find(TotemPhase::recovery); found != totem.entered.end()) {
-    activity.recoveries = found->second;
-  }
-  return activity;
+  const auto count = [](const auto& counts, auto kind) {
+    return counts.contains(kind) ? counts.at(kind) : 0;
+  };
+  const std::uint64_t ended = rings->second + count(totem.token_losses, TotemPhase::recovery);
+  return RingActivity{.tokens = tokens->second,
+                      .joins = joins->second,
+                      .rings = rings->second,
+                      .network_fault = totem.network_fault == true,
+                      .lag = totem.lag,
+                      .open_recoveries = static_cast<std::int64_t>(
+                          count(totem.entered, TotemPhase::recovery) - ended),
+                      .merge_detects_sent = count(totem.transmitted, TotemMessage::merge_detect),
+                      .merge_detects_received = count(totem.received, TotemMessage::merge_detect)};
 }
 
 }  // namespace corosync_exporter::model

@@ -210,8 +210,12 @@ struct RingActivity {
   std::uint64_t rings = 0;     // formed
   bool network_fault = false;  // corosync suspects one, also if only its multicasts fail
   std::chrono::milliseconds lag{};  // how old they may be when they are read
-  // Begun: the last phase before a new ring. Only the totem collector reads them.
-  std::optional<std::uint64_t> recoveries{};
+  // A recovery is the last phase before a new ring. These have begun, and totem has counted no end:
+  // the present one, and each that it has given up ("FAILED TO RECEIVE").
+  std::int64_t open_recoveries = 0;
+  // The leader of an idle ring announces it to all nodes, but not during a recovery.
+  std::uint64_t merge_detects_sent = 0;
+  std::uint64_t merge_detects_received = 0;
   bool operator==(const RingActivity&) const = default;
 };
 struct SchedulingPause {  // corosync did not run for about half of the token timeout, or longer

@@ -27,7 +27,7 @@ void Settlement::see_newest_ring(RingId ring, SteadyTime now) {
   see_ring(ring, now);
 }
 
-void Settlement::see_activity(const RingActivity& activity, Duration token_timeout,
+void Settlement::see_activity(const RingActivity& activity, const RingRules& rules,
                               SteadyTime now) {
   const auto before = std::exchange(activity_, activity);
   const bool was_cleared =
@@ -35,10 +35,10 @@ void Settlement::see_activity(const RingActivity& activity, Duration token_timeo
   // Joins that led to a ring say nothing; whether that ring was announced shows in its id.
   const bool has_formed = !before || was_cleared || activity.rings != before->rings;
   // A recovery also shows joins that came before the first reading, or together with the last ring.
-  const bool has_joined =
-      before && (activity.joins > before->joins ||
-                 (before->recoveries && activity.recoveries > before->recoveries));
+  const bool has_joined = before && (activity.joins > before->joins ||
+                                     activity.open_recoveries > before->open_recoveries);
   is_forming_ = is_forming(is_forming_, has_joined, has_formed);
+  look_for_recovery(was_cleared ? std::nullopt : before, activity, rules);
   if (has_formed) {
     is_newest_ring_read_ = false;
     return;
@@ -50,13 +50,36 @@ void Settlement::see_activity(const RingActivity& activity, Duration token_timeo
     return;  // there is no verdict, or the counters are older than it
   }
   // An idle ring holds the token for a fifth of the timeout, which may be more than a poll.
-  const bool has_tokens = now - last_token_ <= token_timeout / 2 + activity.lag;
+  const bool has_tokens = now - last_token_ <= rules.token_timeout / 2 + activity.lag;
   if (is_forming_) {
     disprove(now);
-  } else if (!has_tokens || activity.network_fault) {
+  } else if (!has_tokens || activity.network_fault || may_recover_since_) {
     proven_.reset();
   } else if (is_newest_ring_read_ && (proven_ || last_token_ == now)) {
     prove(now);
+  }
+}
+
+// An open recovery is either going on, or totem has given it up long ago. No counter tells which,
+// so the doubt lasts until totem does something that it cannot do during that recovery.
+void Settlement::look_for_recovery(const std::optional<RingActivity>& before,
+                                   const RingActivity& activity, const RingRules& rules) {
+  if (activity.open_recoveries > (before ? before->open_recoveries : 0)) {
+    may_recover_since_ = activity.tokens;
+    return;
+  }
+  if (!before || !may_recover_since_) {
+    may_recover_since_.reset();
+    return;
+  }
+  // With a third node, a merge detect that arrives may be from another ring.
+  const bool is_announced =
+      activity.merge_detects_sent > before->merge_detects_sent ||
+      (rules.has_two_nodes && activity.merge_detects_received > before->merge_detects_received);
+  const bool is_past_the_limit =
+      rules.fail_recv_const && activity.tokens - *may_recover_since_ > *rules.fail_recv_const;
+  if (activity.rings != before->rings || is_announced || is_past_the_limit) {
+    may_recover_since_.reset();
   }
 }
 

@@ -6,7 +6,8 @@
 //
 // - the verdict of a new ring, because its sync needs a token that goes round; or
 // - two readings between which tokens have arrived, while totem did not begin to form another ring,
-//   and after corosync has announced the verdict of totem's newest ring.
+//   and after corosync has announced the verdict of totem's newest ring. Tokens go round during
+//   totem's recovery, too. So they prove nothing while one may be going on.
 //
 // It is unsettled from the first sign of a change until the next proof. Otherwise it is unknown.
 // A token passes each member, so a settled membership has no dead one. A node that is alone gets
@@ -42,6 +43,14 @@ inline constexpr std::chrono::seconds slow_sync_from{2};
   return !has_formed && (was_forming || has_joined);
 }
 
+// What the configuration says about the ring.
+struct RingRules {
+  Duration token_timeout{};  // zero if it is unknown
+  // After so many tokens without progress, totem gives a recovery up.
+  std::optional<std::uint64_t> fail_recv_const{};
+  bool has_two_nodes = false;
+};
+
 class Settlement {
  public:
   // Totem has formed this ring, whether or not corosync has announced it.
@@ -49,8 +58,7 @@ class Settlement {
   void see_verdict(RingId ring, SteadyTime now);
   // A reading has found that this ring is totem's newest.
   void see_newest_ring(RingId ring, SteadyTime now);
-  // `token_timeout`: zero if it is unknown.
-  void see_activity(const RingActivity& activity, Duration token_timeout, SteadyTime now);
+  void see_activity(const RingActivity& activity, const RingRules& rules, SteadyTime now);
 
   // The time of the newest proof. Empty if there is none, or something speaks against it.
   [[nodiscard]] std::optional<SteadyTime> proven() const { return proven_; }
@@ -66,6 +74,8 @@ class Settlement {
   void prove(SteadyTime now);
   void disprove(SteadyTime now);
   void look_for_sync(SteadyTime now);
+  void look_for_recovery(const std::optional<RingActivity>& before, const RingActivity& activity,
+                         const RingRules& rules);
 
   std::optional<SteadyTime> proven_{};
   std::optional<SteadyTime> unsettled_since_{};
@@ -80,6 +90,8 @@ class Settlement {
   SteadyTime last_token_{};                 // when tokens were last seen to arrive
   bool is_forming_ = false;                 // see is_forming
   bool is_newest_ring_read_ = false;        // since the number of rings last changed
+  // The count of tokens since which totem may be in a recovery. Empty if it is in none.
+  std::optional<std::uint64_t> may_recover_since_{};
 };
 
 }  // namespace corosync_exporter::model

@@ -296,9 +296,11 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
                     .crypto = config::crypto_in(in_force.keys, dialect, !in_force.has_seen_start),
                     .last_reload_succeeded = read_last_reload(cmap_),
                     .reloads = read_reloads(cmap_)};
-  RunningConfiguration running{.token_timeout = known.settings.token_timeout,
-                               .consensus_timeout = known.settings.consensus_timeout,
-                               .last_reload_succeeded = known.settings.last_reload_succeeded};
+  RunningConfiguration running{
+      .token_timeout = known.settings.token_timeout,
+      .consensus_timeout = known.settings.consensus_timeout,
+      .last_reload_succeeded = known.settings.last_reload_succeeded,
+      .fail_recv_const = config::number_in(loaded, "runtime.config.totem.fail_recv_const")};
   if (is_intact) {
     running.quorum = options;
     running.listed_twice = find_listed_twice(nodes);

@@ -67,12 +67,13 @@ inline constexpr auto totem_paces = std::to_array<KeyPace>({
     {"memb_commit_token_tx", Pace::while_forming},
     {"gather_entered", Pace::while_forming},
     {"commit_entered", Pace::while_forming},
-    {"recovery_entered", Pace::while_forming},
     {"operational_token_lost", Pace::while_forming},
     {"gather_token_lost", Pace::while_forming},
     {"commit_token_lost", Pace::while_forming},
     {"recovery_token_lost", Pace::while_forming},
     {"consensus_timeouts", Pace::while_forming},
+    // After the counters of its ends, so that a recovery that is going on never seems to be over.
+    {"recovery_entered", Pace::while_forming},
 });
 
 inline constexpr auto link_paces = std::to_array<KeyPace>({

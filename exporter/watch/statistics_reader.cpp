@@ -152,6 +152,10 @@ Totem StatisticsReader::ring_counters() {
   look_for_clearing(totem_counter("orf_token_rx"));
   put(totem.received, TotemMessage::token, tokens_);
   totem.network_fault = totem_counter("firewall_enabled_or_nic_failure").value_or(0) != 0;
+  put(totem.transmitted, TotemMessage::merge_detect, totem_counter("memb_merge_detect_tx"));
+  put(totem.received, TotemMessage::merge_detect, totem_counter("memb_merge_detect_rx"));
+  put(totem.token_losses, TotemPhase::recovery, totem_counter("recovery_token_lost"));
+  put(totem.entered, TotemPhase::recovery, totem_counter("recovery_entered"));  // last; see pace.h
   return totem;
 }
 

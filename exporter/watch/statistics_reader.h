@@ -59,7 +59,7 @@ class StatisticsReader {
   [[nodiscard]] auto queued(ClientQueues& clients, SteadyTime now) {
     return clients.read(cmap_, now);
   }
-  // Only the four values that model::activity_of needs.
+  // Only the values that model::activity_of needs.
   [[nodiscard]] model::Totem ring_counters();
 
   // Whether knet encrypts its traffic, judged by its count of encrypted packets up to `now`. Empty

@@ -16,7 +16,7 @@ void TotemCounters::refresh(const Read& read, When when) {
   const bool has_formed = update("operational_entered", read);
   const bool has_joined = update("memb_join_tx", read);
   const auto tokens = values_["orf_token_rx"];
-  update("orf_token_rx", read);
+  const bool has_token = update("orf_token_rx", read);
   const bool was_cleared = at("orf_token_rx") < tokens;
   const bool is_whole =
       whole_.is_due(now) || was_cleared || was_forming || has_formed || has_joined;
@@ -29,10 +29,20 @@ void TotemCounters::refresh(const Read& read, When when) {
       update(key, read);
     }
   }
+  if (!is_slow_due && has_open_recovery()) {  // these two show soon whether it is over
+    update("memb_merge_detect_tx", read);
+    update("memb_merge_detect_rx", read);
+  }
   slow_read_ = is_slow_due ? now : slow_read_;
   // After a ring, the joins may belong to the next one. One more reading shows that.
   is_unfinished_ = model::is_forming(is_unfinished_, has_joined, has_formed);
-  may_be_forming_ = is_unfinished_ || has_joined || has_moved;
+  // Between the last join and the recovery, nothing moves, not even the token.
+  may_be_forming_ = is_unfinished_ || has_joined || has_moved || (was_forming && !has_token);
+}
+
+bool TotemCounters::has_open_recovery() const {
+  return at("recovery_entered") >
+         at("operational_entered").value_or(0) + at("recovery_token_lost").value_or(0);
 }
 
 bool TotemCounters::update(std::string_view key, const Read& read) {

@@ -35,6 +35,7 @@ class TotemCounters {
  private:
   // Returns whether it has moved, or is unknown.
   bool update(std::string_view key, const Read& read);
+  [[nodiscard]] bool has_open_recovery() const;
 
   std::map<std::string_view, std::optional<std::uint64_t>> values_;
   Duration slow_after_;

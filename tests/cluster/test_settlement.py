@@ -11,6 +11,7 @@ import exporter as exporters
 import health
 import lab
 import resets
+import traffic
 from maintenance import DECIDE_SECONDS, MaintenanceCase
 from unannounced import GAUGE
 from waiting import every, run, wait_until
@@ -109,6 +110,61 @@ class StuckSyncTest(SettlementCase):
         self.assertNotIn('membership_unsettled', self.warnings(1))
 
 
+class StuckRecoveryTest(SettlementCase):
+    """Node 2 lacks a message when node 3 dies. So the next ring has a token, but never leaves totem's recovery."""
+
+    # When node 3 returns, knet would send smaller packets for a moment, which ends the fault.
+    CONF = {'totem': lab.UDPU, 'votes': {3: 3}}
+
+    def start_new_exporters(self, *nodes):
+        return [self.start_exporter(node, health.OFTEN, *flags)
+                for node in nodes for flags in ((), ('--no-collector.totem',))]
+
+    def open_recoveries(self, node):
+        prefix = 'runtime.totem.pg.mrp.srp.' if lab.IS_COROSYNC_2 else 'stats.srp.'
+        counts = self.lab.cmap(node) if lab.IS_COROSYNC_2 else self.lab.statistics(node, prefix)
+        return (int(counts[f'{prefix}recovery_entered']) - int(counts[f'{prefix}operational_entered'])
+                - int(counts[f'{prefix}recovery_token_lost']))
+
+    def give_up_after(self, tokens):
+        self.assertIsNotNone(self.lab.run(2, 'corosync-cmapctl', '-s', 'totem.fail_recv_const', 'u32', tokens))
+
+    def test_a_new_exporter_has_no_proof_in_it_and_finds_one_after_it(self):
+        sender = traffic.Traffic(self.lab, [1], 1, 900)
+        self.addCleanup(sender.stop)
+        sender.wait_until_joined()
+        since = self.lab.log_ends()
+        self.lab.block(2, least_bytes=900, most_bytes=1400)
+        self.lab.wait_for_log([1, 3], 'Retransmit List', since)
+        sender.freeze_first()
+        self.lab.kill(3, wait=False)
+        wait_until(lambda: self.open_recoveries(1) == self.open_recoveries(2) == 1, DECIDE_SECONDS,
+                   'both are in the recovery', pause=0.25)
+        self.lab.start(3, wait=False)  # it forms a ring of its own, whose messages prove nothing
+
+        inside = self.start_new_exporters(1, 2)
+        for exporter in inside:
+            exporter.wait_for('corosync_members', 3)
+        said = {exporter.page().find(GAUGE) for _ in every(0.25, 5) for exporter in inside}
+        self.assertEqual(self.lab.logged(1, lab.NEW_RING, since), [], 'the fault must last')
+        self.assertEqual(said, {None})
+        self.assertEqual(inside[0].get('/api/v1/may-stop').status, 503)
+
+        # Corosync counts no end for a recovery that it gives up.
+        self.give_up_after(20)
+        self.lab.wait_for_log([2], 'FAILED TO RECEIVE', since)
+        self.lab.mend()
+        self.assertGreater(self.open_recoveries(2), 0)
+        for exporter in inside + self.start_new_exporters(2):
+            exporter.wait_for(GAUGE, 0, DECIDE_SECONDS)
+
+        self.give_up_after(2500)
+        self.lab.stop(1)  # node 2 then leads the ring
+        for exporter in self.start_new_exporters(2):
+            exporter.wait_for(GAUGE, 0)
+        self.assertIn('this node: may stop', self.may_stop(2).stdout)
+
+
 class CalmTest(SettlementCase):
     # A machine that stands still for a moment must not cost a token.
     CONF = {'totem': {'token': 3000}}
@@ -131,4 +187,4 @@ class CalmTest(SettlementCase):
 
 
 if __name__ == '__main__':
-    case.main('curl', 'iptables', *resets.TOOLS)
+    case.main('curl', 'iptables', *resets.TOOLS, built=['cpg_traffic'])

@@ -148,10 +148,11 @@ class Lab:
     def widen(self, node, other, link):
         self.run(node, 'iptables', '-D', *_long_packets(other, link))
 
-    def block(self, node, least_bytes=0):
-        """A firewall drops corosync's packets of at least this size to the node, also its own."""
+    def block(self, node, least_bytes=0, most_bytes=65535):
+        """A firewall drops corosync's packets of these sizes to the node, also its own."""
         since = self.log_ends()
-        self._blocked[node] = ('INPUT', '-p', 'udp', '-m', 'length', '--length', f'{least_bytes}:', '-j', 'DROP')
+        self._blocked[node] = ('INPUT', '-p', 'udp', '-m', 'length', '--length', f'{least_bytes}:{most_bytes}',
+                               '-j', 'DROP')
         subprocess.run(self.command(node, 'iptables', '-A', *self._blocked[node]), check=True)
         if self._waits and not least_bytes:
             self.wait_for_log([node], TOKEN_LOST, since)

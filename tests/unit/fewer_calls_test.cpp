@@ -141,6 +141,7 @@ class TotemCountersTest : public ::testing::Test {
   }
   void refresh() {
     calls = 0;
+    keys["orf_token_rx"] += has_token ? 1 : 0;
     counters.refresh(
         [this](std::string_view key) {
           if (key == failing) {
@@ -165,6 +166,7 @@ class TotemCountersTest : public ::testing::Test {
   std::map<std::string, std::uint64_t> keys;
   SteadyTime now{};
   bool is_in_trouble = false;
+  bool has_token = true;
   std::string failing;
   int calls = 0;
   TotemCounters counters;
@@ -206,6 +208,18 @@ TEST_F(TotemCountersTest, FollowsEachStepOfANewRing) {
   expect_after({});
   expect_after({});
   expect_after({"operational_entered", "mcast_tx"});
+}
+
+TEST_F(TotemCountersTest, SeesARecoveryWhoseJoinsCameBeforeTheFirstReading) {
+  counters = TotemCounters{slow_after({.has_slow_pace = true})};
+  has_token = false;
+  for (int reading = 0; reading < 3; ++reading) {
+    refresh();
+  }
+  has_token = true;
+  expect_after({"recovery_entered"});
+  refresh();
+  expect_after({"memb_merge_detect_tx", "memb_merge_detect_rx"});
 }
 
 TEST_F(TotemCountersTest, FollowsANodeThatHearsNothingNotEvenItself) {

@@ -322,12 +322,22 @@ TEST_F(ReadingsTest, TheActivityOfTheRingIsReadEvenIfTotemIsTurnedOff) {
     cluster.statistics["stats.srp.orf_token_rx"] = std::uint64_t{11};
     cluster.statistics["stats.srp.memb_join_tx"] = std::uint64_t{12};
     cluster.statistics["stats.srp.operational_entered"] = std::uint64_t{13};
+    cluster.statistics["stats.srp.recovery_token_lost"] = std::uint64_t{2};
+    cluster.statistics["stats.srp.recovery_entered"] = std::uint64_t{16};
+    cluster.statistics["stats.srp.memb_merge_detect_tx"] = std::uint64_t{17};
+    cluster.statistics["stats.srp.memb_merge_detect_rx"] = std::uint64_t{18};
     cluster.statistics["stats.srp.firewall_enabled_or_nic_failure"] = std::uint8_t{1};
   });
   for (const bool totem : {true, false}) {
     Readings readings{calls_, drain_, Groups{.links = false, .totem = totem}, Timing{}};
     EXPECT_EQ(all<RingActivityRead>(read(readings, everything())).at(0).activity,
-              (RingActivity{.tokens = 11, .joins = 12, .rings = 13, .network_fault = true}));
+              (RingActivity{.tokens = 11,
+                            .joins = 12,
+                            .rings = 13,
+                            .network_fault = true,
+                            .open_recoveries = 1,
+                            .merge_detects_sent = 17,
+                            .merge_detects_received = 18}));
   }
 }
 

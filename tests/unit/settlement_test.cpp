@@ -18,10 +18,12 @@ class SettlementTest : public ::testing::Test {
  protected:
   SettlementTest() { configure(3s); }
 
-  void configure(std::chrono::milliseconds token, bool has_device = false) {
+  void configure(std::chrono::milliseconds token, bool has_device = false, std::size_t nodes = 3) {
     ConfigurationRead reading = configuration(three_nodes());
-    reading.running =
-        RunningConfiguration{.token_timeout = token, .consensus_timeout = token * 6 / 5};
+    reading.running = RunningConfiguration{.nodes = std::vector<ListedNode>(nodes),
+                                           .token_timeout = token,
+                                           .consensus_timeout = token * 6 / 5,
+                                           .fail_recv_const = 2500};
     story.then(has_device ? with_device(reading) : reading);
   }
   // One poll, after so many more tokens.
@@ -167,6 +169,70 @@ TEST_F(SettlementTest, ARecoveryIsNoticedAlthoughItsJoinsCameBeforeTheConnection
   announce();
   EXPECT_EQ(read(120, 4, 3), "settled");
   EXPECT_EQ(read(135, 4, 3), "settled");
+}
+
+TEST_F(SettlementTest, TokensProveNothingInARecoveryThatBeganBeforeTheConnection) {
+  counters.open_recoveries = 1;
+  for (int polls = 0; polls < 5; ++polls) {
+    counters.merge_detects_received += 7;  // from a node that has a ring of its own
+    poll();
+    EXPECT_EQ(said(), "unknown");
+  }
+  counters.open_recoveries = 0;
+  ++counters.rings;
+  newest.sequence += 4;
+  announce();
+  settle();
+}
+
+TEST_F(SettlementTest, NorInOneThatFollowsAnAnnouncedRingWithinAPoll) {
+  settle();
+  form_unannounced();
+  announce();
+  counters.open_recoveries = 1;
+  poll();
+  poll();
+  EXPECT_EQ(said(), "unknown");
+}
+
+TEST_F(SettlementTest, ARecoveryThatWasGivenUpBeforeTheConnectionCannotOutlastItsLimit) {
+  counters.open_recoveries = 1;
+  poll();
+  poll(2500);
+  EXPECT_EQ(said(), "unknown");
+  poll(1);
+  EXPECT_EQ(said(), "settled");
+  settle();
+}
+
+TEST_F(SettlementTest, TheLeaderOfTheRingKnowsThatAtOnce) {
+  counters.open_recoveries = 1;
+  poll();
+  ++counters.merge_detects_sent;
+  poll();
+  EXPECT_EQ(said(), "settled");
+}
+
+TEST_F(SettlementTest, AndSoDoesTheOtherOfTwoNodes) {
+  configure(3s, false, 2);
+  counters.open_recoveries = 1;
+  poll();
+  poll();
+  EXPECT_EQ(said(), "unknown");
+  ++counters.merge_detects_received;
+  poll();
+  EXPECT_EQ(said(), "settled");
+}
+
+TEST_F(SettlementTest, ARecoveryThatIsGivenUpUnderItsEyesLeavesNoDoubt) {
+  settle();
+  counters.joins += 4;
+  counters.open_recoveries = 1;
+  poll();
+  EXPECT_EQ(said(), "unsettled 0");
+  form_unannounced();
+  announce();
+  settle();
 }
 
 // As when one node does not hear another. On real corosync, one of these syncs may end by chance.
