@@ -137,6 +137,7 @@ target_link_libraries(record PUBLIC model PRIVATE fmt::fmt-header-only nlohmann_
 
 add_library(checks STATIC
   checks/advice.cpp
+  checks/apply.cpp
   checks/file_checks.cpp
   checks/node_checks.cpp
   checks/option_checks.cpp

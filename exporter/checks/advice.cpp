@@ -5,8 +5,9 @@
 
 #include <cstddef>
 #include <optional>
-#include <string_view>
 #include <utility>
+
+#include "checks/apply.h"
 
 namespace corosync_exporter::checks {
 
@@ -85,8 +86,6 @@ Step use_lms(const QuorumSection& section) {
 
 namespace {
 
-constexpr std::string_view restart = "restart the cluster";
-
 // The next step towards a file with which corosync starts, and which has no hazard.
 std::optional<Step> precaution(const QuorumSection& section) {
   if (const auto refusal = refusal_at_start(section)) {
@@ -131,8 +130,16 @@ bool needs_restart(const Facts& facts, const QuorumSection& changed) {
          (in_force.allow_downscale && !changed.allow_downscale);
 }
 
-// What must be done together with `choice`.
-std::vector<std::string> precautions(const Facts& facts, const Step& choice) {
+// What must be done together with a choice.
+struct Precautions {
+  std::vector<std::string> words{};
+  bool needs_restart = false;
+
+  [[nodiscard]] std::size_t effort() const { return words.size() + (needs_restart ? 1 : 0); }
+  bool operator==(const Precautions&) const = default;
+};
+
+Precautions precautions(const Facts& facts, const Step& choice) {
   constexpr std::size_t most = 8;  // more than any file needs
   QuorumSection changed = *facts.configured;
   choice.change(changed);
@@ -141,10 +148,7 @@ std::vector<std::string> precautions(const Facts& facts, const Step& choice) {
     words.push_back(step->words);
     step->change(changed);
   }
-  if (!choice.words.ends_with(restart) && needs_restart(facts, changed)) {
-    words.emplace_back(restart);
-  }
-  return words;
+  return {std::move(words), choice.needs_restart || needs_restart(facts, changed)};
 }
 
 // "A.", "A, or b." or "A, b, or c."
@@ -160,7 +164,7 @@ std::string sentence_of(const std::vector<std::string>& choices) {
 }  // namespace
 
 Step with_restart(Step step) {
-  step.words = fmt::format("{} and {}", step.words, restart);
+  step.needs_restart = true;
   return step;
 }
 
@@ -193,21 +197,23 @@ std::vector<Step> remedies_for(model::Refusal refusal, const QuorumSection& sect
            [](QuorumSection& changed) { changed.lists_this_node = true; }}};
 }
 
-std::string advice_on(const Facts& facts, const std::vector<Step>& choices) {
+Advice advice_on(const Facts& facts, const std::vector<Step>& choices) {
   std::vector<std::string> best;
-  std::vector<std::string> fewest;
+  Precautions fewest;
   for (const Step& choice : choices) {
     auto more = precautions(facts, choice);
-    if (best.empty() || more.size() < fewest.size()) {
+    if (best.empty() || more.effort() < fewest.effort()) {
       best = {choice.words};
       fewest = std::move(more);
     } else if (more == fewest) {
       best.push_back(choice.words);
     }
   }
-  return fewest.empty() ? sentence_of(best)
-                        : fmt::format("{} To be safe, also {}.", sentence_of(best),
-                                      fmt::join(fewest, ", and "));
+  std::string change = sentence_of(best);
+  if (!fewest.words.empty()) {
+    change += fmt::format(" To be safe, also {}.", fmt::join(fewest.words, ", and "));
+  }
+  return {.change = change, .apply = fewest.needs_restart ? apply_by_restart(facts) : ""};
 }
 
 }  // namespace corosync_exporter::checks

@@ -17,6 +17,7 @@ namespace corosync_exporter::checks {
 struct Step {
   std::string words;  // such as "remove two_node"
   std::function<void(QuorumSection&)> change;
+  bool needs_restart = false;
 };
 
 namespace steps {
@@ -42,8 +43,8 @@ namespace steps {
 
 [[nodiscard]] std::vector<Step> remedies_for(model::Refusal refusal, const QuorumSection& section);
 
-// Sentences that offer the safest of the `choices`, and name what else must change so that corosync
-// starts and no split brain is possible. REQUIRES: facts.configured, and at least one choice.
-[[nodiscard]] std::string advice_on(const Facts& facts, const std::vector<Step>& choices);
+// Offers the mildest of the `choices`, and names what else must change so that corosync starts and
+// no split brain is possible. REQUIRES: facts.configured, and at least one choice.
+[[nodiscard]] Advice advice_on(const Facts& facts, const std::vector<Step>& choices);
 
 }  // namespace corosync_exporter::checks

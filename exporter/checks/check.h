@@ -35,10 +35,16 @@ struct Facts {
   std::optional<std::chrono::milliseconds> watchdog_timeout{};
 };
 
-// Both are whole sentences, with this cluster's own numbers.
+struct Advice {
+  std::string change{};  // what to change; it names no reload and no restart
+  std::string apply{};   // how to put that into force; see apply.h
+};
+
+// The texts are whole sentences, with this cluster's own numbers.
 struct Problem {
   std::string message{};
-  std::string advice{};  // what to change
+  Advice advice{};
+  bool prevents_start = false;  // a node that restarts may not come back
 };
 
 // The texts are Markdown, for docs/checks.md.

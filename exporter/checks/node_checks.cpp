@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/format.h>
 
+#include "checks/apply.h"
 #include "checks/conditions.h"
 #include "model/node_list.h"
 
@@ -15,14 +16,15 @@ std::optional<Problem> node_listed_twice(const Facts& facts) {
     // A reload removes the links to that id with either entry, although the other one remains.
     return Problem{
         .message = fmt::format("Corosync will not start again, because {}.", reason_of(*twice)),
-        .advice = fmt::format(
-            "Correct the file on all nodes, and restart the cluster. A reload may cut off node {}.",
-            twice->value)};
+        .advice = {fmt::format("Correct the file on all nodes. A reload may cut off node {}.",
+                               twice->value),
+                   restart_if_it_stays(facts)},
+        .prevents_start = true};
   }
-  return Problem{
-      .message =
-          fmt::format("A node may not come back after a restart, because {}.", reason_of(*twice)),
-      .advice = "Correct or remove the wrong entry, and reload before any node restarts."};
+  return Problem{.message = fmt::format("A node may not come back after a restart, because {}.",
+                                        reason_of(*twice)),
+                 .advice = {"Correct or remove the wrong entry.", apply_by_reload(facts)},
+                 .prevents_start = true};
 }
 
 std::optional<Problem> loopback_address(const Facts& facts) {
@@ -35,15 +37,16 @@ std::optional<Problem> loopback_address(const Facts& facts) {
                   found->link, found->node, found->address);
   if (found->configured == found->address) {
     return Problem{.message = message,
-                   .advice = fmt::format("Set its ring{}_addr to an address that the other nodes "
-                                         "can reach, and restart corosync.",
-                                         found->link)};
+                   .advice = {fmt::format("Set its ring{}_addr to an address that the other nodes "
+                                          "can reach.",
+                                          found->link),
+                              apply_by_restart(facts)}};
   }
   return Problem{
       .message = fmt::format("{} Corosync got it for the name {}.", message, found->configured),
-      .advice = fmt::format("Give {} its real address in /etc/hosts or in corosync.conf, and "
-                            "restart corosync on this node.",
-                            found->configured)};
+      .advice = {fmt::format("Give {} its real address in /etc/hosts or in corosync.conf.",
+                             found->configured),
+                 restart_this_node(facts)}};
 }
 
 }  // namespace corosync_exporter::checks

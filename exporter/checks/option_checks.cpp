@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "checks/advice.h"
+#include "checks/apply.h"
 #include "checks/conditions.h"
 #include "model/qnetd_host.h"
 
@@ -52,13 +53,14 @@ Problem problem_of(DisabledOption disabled, const Facts& facts) {
 
 // Corosync reads these options only when it starts. So one that was removed from the file still
 // turns off an option that a reload has added.
-std::optional<Problem> blocked_until_restart(const QuorumOptions& options,
-                                             const model::Votes& in_force) {
-  const auto blocked = [](std::string_view what, std::string_view by) {
+std::optional<Problem> blocked_until_restart(const Facts& facts) {
+  const QuorumOptions& options = *facts.configured;
+  const model::Votes& in_force = *facts.in_force;
+  const auto blocked = [&](std::string_view what, std::string_view by) {
     return Problem{.message = fmt::format("Corosync has turned {} off, because {} from an earlier "
                                           "corosync.conf is still in force.",
                                           what, by),
-                   .advice = "Restart the cluster."};
+                   .advice = {.apply = restart_the_cluster(facts)}};
   };
   if (options.two_node && !in_force.two_node && in_force.auto_tie_breaker) {
     return blocked("two_node", "auto_tie_breaker");
@@ -130,8 +132,7 @@ std::optional<Problem> option_disabled(const Facts& facts) {
   if (const auto disabled = disabled_at_start(*facts.configured)) {
     return problem_of(*disabled, facts);
   }
-  return facts.in_force != nullptr ? blocked_until_restart(*facts.configured, *facts.in_force)
-                                   : std::nullopt;
+  return facts.in_force != nullptr ? blocked_until_restart(facts) : std::nullopt;
 }
 
 std::optional<Problem> qnetd_on_a_node(const Facts& facts) {
@@ -142,11 +143,12 @@ std::optional<Problem> qnetd_on_a_node(const Facts& facts) {
   const auto& nodes = facts.view.state().nodes;
   const auto node = nodes.find(*id);
   const bool has_name = node != nodes.end() && node->second.name;
-  return Problem{.message = fmt::format("The quorum device's server runs on {} (host: {}). If that "
-                                        "node fails, the device's vote is lost with it.",
-                                        has_name ? *node->second.name : "node " + to_string(*id),
-                                        facts.view.configured_device()->host),
-                 .advice = "Run corosync-qnetd on a machine that does not depend on the cluster."};
+  return Problem{
+      .message = fmt::format("The quorum device's server runs on {} (host: {}). If that "
+                             "node fails, the device's vote is lost with it.",
+                             has_name ? *node->second.name : "node " + to_string(*id),
+                             facts.view.configured_device()->host),
+      .advice = {"Run corosync-qnetd on a machine that does not depend on the cluster."}};
 }
 
 std::optional<Problem> device_does_not_fit(const Facts& facts) {

@@ -31,6 +31,39 @@ std::size_t nodes_without_a_list(const model::View& view,
                                          options->expected_votes.value_or(0)}));
 }
 
+// While another problem may keep a node from starting, nothing must be reloaded or restarted.
+std::string words_of(const Advice& advice, bool must_wait) {
+  if (advice.apply.empty()) {
+    return advice.change;
+  }
+  const std::string apply =
+      must_wait ? "First correct what keeps a node from starting." : advice.apply;
+  return advice.change.empty() ? apply : advice.change + " " + apply;
+}
+
+// A check that is ignored still holds back the advice of the others.
+std::vector<Finding> findings_of(const Facts& facts, const Policy& policy) {
+  std::vector<std::pair<const Check*, Problem>> problems;
+  for (const Check& check : all_checks()) {
+    if (auto problem = check.find(facts)) {
+      problems.emplace_back(&check, *std::move(problem));
+    }
+  }
+  const auto obstacles =
+      std::ranges::count_if(problems, [](const auto& one) { return one.second.prevents_start; });
+  std::vector<Finding> findings;
+  for (auto& [check, problem] : problems) {
+    if (!policy.ignored.contains(check->name)) {
+      const bool must_wait = obstacles > (problem.prevents_start ? 1 : 0);
+      findings.push_back({.check = check->name,
+                          .severity = check->severity,
+                          .message = std::move(problem.message),
+                          .advice = words_of(problem.advice, must_wait)});
+    }
+  }
+  return findings;
+}
+
 }  // namespace
 
 std::string_view name_of(Severity severity) {
@@ -70,19 +103,11 @@ std::optional<Review> review_of(const model::View& view, const Policy& policy) {
                                             : std::nullopt,
       .nodes = has_node_list ? options->node_votes.size() : nodes_without_a_list(view, options),
       .watchdog_timeout = policy.watchdog_timeout};
-  Review review{.is_complete = options.has_value(), .policy = policy};
+  Review review{
+      .findings = findings_of(facts, policy), .is_complete = options.has_value(), .policy = policy};
   if (file != nullptr) {
     review.file = file->file;
     review.not_compared = file->not_compared;
-  }
-  for (const Check& check : all_checks()) {
-    if (policy.ignored.contains(check.name)) {
-      continue;
-    }
-    if (auto problem = check.find(facts)) {
-      review.findings.push_back(
-          {.check = check.name, .severity = check.severity, .problem = *std::move(problem)});
-    }
   }
   return review;
 }

@@ -19,7 +19,8 @@ namespace corosync_exporter::checks {
 struct Finding {
   std::string_view check{};
   Severity severity{};
-  Problem problem{};
+  std::string message{};
+  std::string advice{};
 };
 
 struct Review {

@@ -15,11 +15,13 @@ constexpr auto table = std::to_array<Check>({
      .find = will_not_start,
      .finds =
          "Corosync will refuse corosync.conf at its next start. The finding names the wrong line, "
-         "a name that does not resolve, or a conflict between options. The usual conflict is a "
+         "a name without a fitting address, or a conflict between options. The usual conflict is a "
          "quorum device beside `two_node`, `last_man_standing`, `auto_tie_breaker` or "
          "`allow_downscale`. A quorum device also needs its own `votes` if you set "
          "`expected_votes`, or if a node has several votes. A reload only logs such a conflict.",
-     .remedy = "Correct the file and reload, or make the name resolve, before any node restarts.",
+     .remedy = "Correct the file or the name, and keep corosync running until then. Meanwhile no "
+               "finding advises a reload or a restart. If the exporter cannot read the file, it "
+               "sees the correction only after a reload.",
      .source = "corosync's `exec/coroparse.c`, `logconfig.c`, `totemconfig.c` and `votequorum.c`"},
     {.name = "restart_changes",
      .severity = Severity::warning,
@@ -28,8 +30,8 @@ constexpr auto table = std::to_array<Check>({
          "After a restart, this node would run with other settings than it does now, and "
          "perhaps stay alone. [The file differs from what is in force](#the-file-on-the-disk), "
          "or a name in it has another address now.",
-     .remedy = "Undo the change and reload, or apply it as the finding says: with a reload, or "
-               "[a restart of the whole cluster](maintenance.md#a-restart-that-applies-a-setting).",
+     .remedy = "Undo the change and reload, or [apply "
+               "it](maintenance.md#a-restart-that-applies-a-setting) as the finding says.",
      .source = "`remove_ro_entries` in corosync's `exec/cfg.c`"},
     {.name = "node_listed_twice",
      .severity = Severity::warning,
@@ -41,7 +43,8 @@ constexpr auto table = std::to_array<Check>({
      .remedy =
          "First correct or remove the wrong entry on all nodes, before any node restarts. If a "
          "name or an address occurred twice, then reload. If an id occurred twice, do not reload, "
-         "because that may cut the node off: restart the whole cluster with the corrected file.",
+         "because that may cut the node off. If a finding stays, [test the file and restart the "
+         "whole cluster](runbook.md#restarts).",
      .source = "`find_local_node` and `check_for_duplicate_nodeids` in corosync's "
                "`exec/totemconfig.c`"},
     {.name = "loopback_address",
@@ -51,8 +54,8 @@ constexpr auto table = std::to_array<Check>({
               "case is a host name in the list: Debian's installer gives the machine's own name "
               "127.0.1.1 in `/etc/hosts`. Only the exporter on that machine can see this, and with "
               "`udpu` corosync may not answer it at all.",
-     .remedy = "Write the real address into `/etc/hosts` or into the node list, and restart "
-               "corosync.",
+     .remedy = "Write the real address into `/etc/hosts` or into the node list. Then [test the "
+               "file and restart corosync](runbook.md#restarts).",
      .source = "corosync.conf(5)"},
     {.name = "expected_votes_too_low",
      .severity = Severity::warning,
@@ -73,7 +76,8 @@ constexpr auto table = std::to_array<Check>({
          "`wait_for_all` is off. An option that you have removed from the file stays in force "
          "until corosync restarts, so it may still block `two_node` or a quorum device.",
      .remedy = "Remove the option, or add what it needs. Only `two_node` and the votes change with "
-               "a reload; the other options need a restart of the whole cluster.",
+               "a reload. For the other options, [test the file and restart the whole "
+               "cluster](runbook.md#restarts).",
      .source = "`votequorum_readconfig` in corosync's `exec/votequorum.c`"},
     {.name = "slower_than_watchdog",
      .severity = Severity::warning,
@@ -173,7 +177,8 @@ constexpr auto table = std::to_array<Check>({
      .finds = "The traffic between the nodes is not encrypted.",
      .remedy = "Create a key with corosync-keygen, copy it to all nodes, and set `crypto_cipher` "
                "and `crypto_hash`. Corosync 3 encrypts only with the transport `knet`. If you use "
-               "another transport, switch to `knet`; that needs a restart of the whole cluster.",
+               "another transport, switch to `knet`; then [test the file and restart the whole "
+               "cluster](runbook.md#restarts).",
      .source = "corosync.conf(5)"},
 });
 static_assert(std::ranges::is_sorted(table, {}, &Check::severity));

@@ -6,6 +6,7 @@
 #include <ratio>
 #include <string>
 
+#include "checks/apply.h"
 #include "checks/conditions.h"
 
 namespace corosync_exporter::checks {
@@ -40,10 +41,10 @@ std::optional<Problem> slower_with_device(const Facts& facts, milliseconds ring,
                      "After a crash, a new membership waits about {} for the quorum device, "
                      "and the watchdog resets a node after {}. One crash may reset all nodes.",
                      seconds_text(wait), seconds_text(facts.watchdog_timeout.value())),
-                 .advice = fmt::format(
+                 .advice = {fmt::format(
                      "Raise the watchdog's timeout to at least {}, or lower the device's "
                      "timeout to at most {}.",
-                     seconds_text(wait * 4 / 3), seconds_text(limit * Share::den / Share::num))};
+                     seconds_text(wait * 4 / 3), seconds_text(limit * Share::den / Share::num))}};
 }
 
 }  // namespace
@@ -64,10 +65,10 @@ std::optional<Problem> slower_than_watchdog(const Facts& facts) {
           "resets a node after {}. One crash may reset all nodes.",
           seconds_text(*token + *consensus), seconds_text(*token), seconds_text(*consensus),
           seconds_text(*facts.watchdog_timeout)),
-      .advice = fmt::format(
+      .advice = {fmt::format(
           "Lower {} until both timeouts together are at most {}.",
           facts.nodes >= coefficient_from_nodes ? "token_coefficient or token" : "token",
-          seconds_text(limit))};
+          seconds_text(limit))}};
 }
 
 // corosync.conf(5) asks for 1.2 times the token timeout, and calls it risky if consensus is not
@@ -93,8 +94,8 @@ std::optional<Problem> consensus_too_short(const Facts& facts) {
                       "is {} with {} nodes. Nodes may drop each other while a membership "
                       "forms.",
                       seconds_text(*consensus), seconds_text(*token), facts.nodes),
-      .advice = fmt::format("Remove consensus from corosync.conf. Corosync then uses {}.",
-                            seconds_text(usual_consensus(*token)))};
+      .advice = {fmt::format("Remove consensus from corosync.conf. Corosync then uses {}.",
+                             seconds_text(usual_consensus(*token)))}};
 }
 
 std::optional<Problem> single_link(const Facts& facts) {
@@ -107,9 +108,10 @@ std::optional<Problem> single_link(const Facts& facts) {
       .message =
           fmt::format("The {} nodes have one link, so a fault of that network splits the cluster.",
                       facts.nodes),
-      .advice = is_knet ? "Add a second link on a separate network."
-                        : "Add a second link on a separate network. That needs the transport knet, "
-                          "or rrp_mode in corosync 2."};
+      .advice = {is_knet
+                     ? "Add a second link on a separate network."
+                     : "Add a second link on a separate network. That needs the transport knet, "
+                       "or rrp_mode in corosync 2."}};
 }
 
 std::optional<Problem> not_encrypted(const Facts& facts) {
@@ -122,17 +124,17 @@ std::optional<Problem> not_encrypted(const Facts& facts) {
   }
   const auto& info = facts.view.state().info;
   const bool is_knet = info && info->transport == "knet";
+  const std::string change =
+      "Set crypto_cipher and crypto_hash, with the same authkey on all nodes.";
   return Problem{
       .message =
           crypto->hash == "none"
               ? "The traffic between the nodes is neither encrypted nor signed, so anyone on "
                 "that network can read it and join in."
               : "The traffic between the nodes is signed, but not encrypted.",
-      .advice =
-          fmt::format("Set crypto_cipher and crypto_hash, with the same authkey on all nodes.{}",
-                      is_knet ? ""
-                              : " That needs a restart of the whole cluster, and in corosync 3 the "
-                                "transport knet.")};
+      .advice = is_knet ? Advice{change}
+                        : Advice{change + " Corosync 3 also needs the transport knet.",
+                                 apply_by_restart(facts)}};
 }
 
 }  // namespace corosync_exporter::checks

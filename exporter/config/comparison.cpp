@@ -76,7 +76,7 @@ class Comparison {
       if (!key.starts_with("runtime.") && !key.starts_with("nodelist.node.") &&
           !has_same_effect(now_, next, key)) {
         add(key, value_of(now_.keys, key, now_.dialect), value_of(next, key, now_.dialect),
-            !is_reloadable(now_, next, key));
+            needs_restart(now_, next, key));
       }
     }
   }

@@ -24,8 +24,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* usual_path = "/etc/corosync/corosync.conf";
-
 // Empty if the file does not exist.
 std::optional<std::string> content_of(const fs::path& path) {
   const auto fail = [] { throw std::runtime_error{std::generic_category().message(errno)}; };
@@ -120,10 +118,11 @@ bool is_file_of_start(const std::string& path, const Search& search) try {
   }
   if (const auto arguments = arguments_of(search.corosync);
       !arguments.empty() && search.dialect == Dialect::v3) {
-    return path == file_among(arguments).value_or(usual_path);
+    return path == file_among(arguments).value_or(model::usual_corosync_conf);
   }
   const Service service = read_service(search.root);
-  return path == file_of_service(service.text, search.dialect).value_or(usual_path) &&
+  return path ==
+             file_of_service(service.text, search.dialect).value_or(model::usual_corosync_conf) &&
          std::ranges::all_of(service.sources, [&](const fs::path& source) {
            return is_unchanged_since(source, *start);
          });
@@ -148,7 +147,7 @@ std::string path_of(const Search& search) {
     throw std::runtime_error{
         "it is unknown which file corosync's -c names; set --corosync.config-file"};
   }
-  return path.value_or(usual_path);
+  return path.value_or(model::usual_corosync_conf);
 }
 
 }  // namespace

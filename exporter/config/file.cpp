@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "config/file.h"
 
+#include <sys/socket.h>
+
 #include <algorithm>
 
 #include "config/cmap_keys.h"
@@ -20,6 +22,14 @@ Origin FirstText::origin_of(const File& file) {
     origin_ = std::min(origin_, Origin::same_text);
   }
   return file.digest == digest_ ? origin_ : Origin::unknown;
+}
+
+int family_in(const File& file) {
+  const auto version = value_of(file.parsed.keys, "totem.ip_version", file.dialect);
+  if (version == "ipv4") {
+    return AF_INET;
+  }
+  return version == "ipv6" ? AF_INET6 : AF_UNSPEC;
 }
 
 std::optional<std::string> address_of(const File& file, const std::string& host) {

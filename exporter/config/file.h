@@ -42,9 +42,11 @@ class FirstText {
   Origin origin_ = Origin::unknown;
 };
 
+// The family for which corosync asks the resolver: AF_INET, AF_INET6 or AF_UNSPEC.
+[[nodiscard]] int family_in(const File& file);
 // The one that corosync would choose (totemip_parse). Empty if there is none.
 [[nodiscard]] std::optional<std::string> address_of(const File& file, const std::string& host);
-// Whether the host is a name for which the resolver has no address at all.
+// Whether the host is a name for which the resolver has no address of that family.
 [[nodiscard]] bool is_unresolved(const File& file, const std::string& host);
 
 }  // namespace corosync_exporter::config

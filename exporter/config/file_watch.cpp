@@ -104,8 +104,9 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
   }
 
   void add_addresses(File& file) const {
+    const int family = family_in(file);
     for (auto& [host, addresses] : file.hosts) {
-      addresses = resolve_(host);
+      addresses = resolve_(host, family);
     }
     file.is_pending = false;
   }

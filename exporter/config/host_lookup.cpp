@@ -12,8 +12,9 @@
 namespace corosync_exporter::config {
 namespace {
 
-HostLookup::Addresses looked_up(const std::string& host, int flags) {
+HostLookup::Addresses looked_up(const std::string& host, int family, int flags) {
   addrinfo hints{};
+  hints.ai_family = family;
   hints.ai_flags = flags;
   hints.ai_socktype = SOCK_STREAM;
   addrinfo* first = nullptr;
@@ -34,21 +35,24 @@ HostLookup::Addresses looked_up(const std::string& host, int flags) {
 
 }  // namespace
 
-HostLookup::Addresses HostLookup::resolve(const std::string& host) { return looked_up(host, 0); }
+HostLookup::Addresses HostLookup::resolve(const std::string& host, int family) {
+  return looked_up(host, family, 0);
+}
 
 std::optional<HostLookup::Addresses> HostLookup::addresses_of(const std::string& host,
                                                               SteadyTime now) {
   constexpr std::chrono::minutes again_after{1};
   constexpr std::chrono::milliseconds patience{100};
-  if (Addresses itself = looked_up(host, AI_NUMERICHOST); !itself.empty() || host.empty()) {
+  if (Addresses itself = looked_up(host, AF_UNSPEC, AI_NUMERICHOST);
+      !itself.empty() || host.empty()) {
     return itself;
   }
   std::chrono::milliseconds wait{0};
   if (!running_.valid() && (host != host_ || now - begun_ >= again_after)) {
     // Not std::async, whose future waits for the thread when it is destroyed.
-    std::packaged_task<Addresses(const std::string&)> lookup{resolve_};
+    std::packaged_task<Addresses(const std::string&, int)> lookup{resolve_};
     auto running = lookup.get_future();
-    std::thread{std::move(lookup), host}.detach();
+    std::thread{std::move(lookup), host, AF_UNSPEC}.detach();
     running_ = std::move(running);
     begun_ = now;
     if (std::exchange(host_, host) != host) {

@@ -17,10 +17,11 @@ namespace corosync_exporter::config {
 class HostLookup {
  public:
   using Addresses = std::vector<std::string>;
-  using Resolve = Addresses (*)(const std::string& host);
+  using Resolve = Addresses (*)(const std::string& host, int family);
 
-  // With getaddrinfo(3). None if that fails.
-  [[nodiscard]] static Addresses resolve(const std::string& host);
+  // With getaddrinfo(3). None if that fails. Its answer for AF_UNSPEC may lack an address that it
+  // has for one family, for example if /etc/hosts has only the other family.
+  [[nodiscard]] static Addresses resolve(const std::string& host, int family);
 
   explicit HostLookup(Resolve how = resolve) : resolve_{how} {}
 

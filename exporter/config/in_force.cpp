@@ -209,8 +209,7 @@ void correct_flags(InForce& state, const model::Votes& votes, bool is_tie_breake
   }
 }
 
-}  // namespace
-
+// Whether it is known that a reload puts `next`'s value of the key into force.
 bool is_reloadable(const InForce& state, const Keys& next, string_view key) {
   if (!key.starts_with("totem.")) {
     return !key.starts_with("quorum.") || key.starts_with("quorum.device.") ||
@@ -222,6 +221,14 @@ bool is_reloadable(const InForce& state, const Keys& next, string_view key) {
       link && !(has_link(state.keys, *link) && has_link(next, *link));
   return has_name(key, reloaded_in_totem) || (is_knet && is_of_a_new_or_removed_link) ||
          (is_knet && state.reloads_crypto && has_name(key, of_crypto));
+}
+
+}  // namespace
+
+bool needs_restart(const InForce& state, const Keys& next, string_view key) {
+  const bool is_known = default_of(next, key, state.dialect) || link_of(key) ||
+                        has_name(key, refused_by_reloads) || has_name(key, of_crypto);
+  return is_known && !is_reloadable(state, next, key);
 }
 
 bool is_settable(string_view key) {

@@ -53,8 +53,8 @@ struct Observed {
 // The keys of the file that corosync has last loaded, as far as cmap shows them.
 [[nodiscard]] Keys last_file(const InForce& state);
 
-// Whether a reload puts `next`'s value of the key into force.
-[[nodiscard]] bool is_reloadable(const InForce& state, const Keys& next, std::string_view key);
+// Whether it is known that no reload puts `next`'s value of the key into force.
+[[nodiscard]] bool needs_restart(const InForce& state, const Keys& next, std::string_view key);
 // Whether corosync-cmapctl can put a new value into force.
 [[nodiscard]] bool is_settable(std::string_view key);
 // Whether the key has the same effect in both.

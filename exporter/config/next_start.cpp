@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/utf8.h"
 #include "config/key_values.h"
 #include "config/validation.h"
 #include "model/node_list.h"
@@ -18,23 +17,9 @@ File with_keys(const File& file, Keys keys) {
   return {.dialect = file.dialect, .parsed = {.keys = std::move(keys)}, .hosts = file.hosts};
 }
 
-// Corosync 2 starts without the address, so for it the comparison has the difference.
-void look_for_unresolved(const File& file, model::NextStart& next) {
-  constexpr std::size_t longest_host_name = 253;
-  for (const Address& address : addresses_in(file.parsed.keys)) {
-    if (is_unresolved(file, address.host)) {
-      next.unresolved = shortened(address.host, longest_host_name);
-      if (file.dialect == Dialect::v3) {
-        next.error = {.line = line_of(file.parsed, address.key),
-                      .reason = "the name " + next.unresolved + " does not resolve"};
-      }
-      return;
-    }
-  }
-}
-
-// With the file of the start. If it differs only in what corosync-cmapctl can set, that has
-// happened. Any other difference shows that we misread the file.
+// Corosync has started with `file`, so `file` is in force, except for two things: the addresses of
+// its names, and values that somebody has set with a tool. If we find any other difference, we have
+// misread the file, and compare corosync's own keys instead.
 Changes changes_since_start(const InForce& in_force, const Nodes& nodes, const File& file) {
   Changes observed = compare(in_force, nodes, with_keys(file, in_force.keys));
   Changes all = compare(in_force, nodes, file);
@@ -75,10 +60,11 @@ model::NextStart next_start_of(const File& file, const InForce* in_force, const 
   if (file.parsed.error) {
     next.not_compared = "corosync has started with it, but its syntax is unknown to the exporter";
   }
-  if (next.not_compared.empty() && !has_started) {
+  next.unresolved = unresolved_in(file);
+  next.error = name_error_in(file);
+  if (!next.error && next.not_compared.empty() && !has_started) {
     next.error = start_error_in(file, loaded);
   }
-  look_for_unresolved(file, next);
   if (in_force == nullptr) {
     if (next.not_compared.empty()) {
       next.not_compared = "what is in force is unknown until a reload succeeds";

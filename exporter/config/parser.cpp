@@ -303,8 +303,8 @@ class Parser {
                         "totem. nodelist. quorum.")) {
       parsed_.keys[key] = concealed(key, valid_utf8(value));
       parsed_.lines[key] = line;
-    } else if (key.starts_with("logging.")) {
-      parsed_.logging[key] = value;
+    } else if (key.starts_with("logging.") || key.starts_with("system.")) {
+      parsed_.of_this_node[key] = value;
       parsed_.lines[key] = line;
     }
   }

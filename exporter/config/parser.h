@@ -25,7 +25,7 @@ struct UnknownChoice {
 
 struct Parsed {
   Keys keys{};                                 // only those before an error
-  Keys logging{};                              // the same, of that section
+  Keys of_this_node{};                         // the same, of `logging` and `system`
   std::map<std::string, std::size_t> lines{};  // of each key
   std::optional<model::FileError> error{};
   std::map<std::string, UnknownChoice> unknown_choices{};  // the first of each key

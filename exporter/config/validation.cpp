@@ -4,12 +4,16 @@
 #include "config/validation.h"
 
 #include <fmt/format.h>
+#include <sys/socket.h>
 
 #include <algorithm>
 #include <cctype>
 #include <map>
 #include <utility>
 
+#include "base/parse_number.h"
+#include "base/utf8.h"
+#include "config/cmap_keys.h"
 #include "config/defaults.h"
 
 namespace corosync_exporter::config {
@@ -51,6 +55,13 @@ Allowed choices_in_logging(std::string_view key, Dialect dialect) {
   return is_at_the_top && is_a_switch ? Allowed{"on", "off"} : Allowed{};
 }
 
+bool is_ipv6(const std::string& address) { return address.find(':') != std::string::npos; }
+
+std::string shown(const std::string& host) {
+  constexpr std::size_t longest_host_name = 253;
+  return shortened(host, longest_host_name);
+}
+
 // Keeps the first error.
 class Validation {
  public:
@@ -64,10 +75,12 @@ class Validation {
     check_logging();
     check_totem();
     check_timeouts();
+    check_provider();
     if (is_v3_) {
       check_links();
       check_nodes();
       check_addresses();
+      check_priority();
     }
     return std::move(error_);
   }
@@ -95,7 +108,7 @@ class Validation {
   }
 
   void check_logging() {
-    for (auto [key, text] : file_.parsed.logging) {
+    for (auto [key, text] : file_.parsed.of_this_node) {
       if (is_of_a_priority(name_in(key))) {
         std::ranges::transform(text, text.begin(), [](unsigned char character) {
           return static_cast<char>(std::tolower(character));
@@ -192,17 +205,35 @@ class Validation {
     }
   }
 
+  // name_error_in has the same rules for names.
   void check_addresses() {
     std::map<int, bool> has_ipv6;  // by link
     for (const auto& [key, position, link, host] : addresses_in(keys_)) {
       const auto address = address_of(file_, host);
       require(address.has_value(), key, "has no address that totem.ip_version allows");
-      const bool is_ipv6 = address && address->find(':') != std::string::npos;
-      require(has_ipv6.try_emplace(link, is_ipv6).first->second == is_ipv6, key,
+      const bool is_6 = address && is_ipv6(*address);
+      require(has_ipv6.try_emplace(link, is_6).first->second == is_6, key,
               "mixes IPv4 and IPv6 on its link");
       require(!is_knet() || number_in(keys_, node_prefix(position) + "nodeid") > 0U, key,
               "is of a node without nodeid");
     }
+  }
+
+  // `corosync -t` ends before this and the next check: quorum_exec_init_fn in exec/vsf_quorum.c.
+  void check_provider() {
+    const std::string key = "quorum.provider";
+    if (keys_.contains(key) && !is_loaded(key)) {
+      require_one_of(key, {"corosync_votequorum", "corosync_ykd"});
+    }
+  }
+
+  // main in exec/main.c. Its strtol takes an empty text as 0.
+  void check_priority() {
+    const std::string key = "system.priority";
+    const std::string text = text_in(file_.parsed.of_this_node, key).value_or("");
+    require(text.empty() || text == "max" || text == "min" ||
+                parse_number<int>(text.substr(text.starts_with('+') ? 1 : 0)),
+            key, "must be max, min or a number");
   }
 
   const File& file_;
@@ -222,6 +253,42 @@ std::optional<model::FileError> parse_error_in(const File& file, const Keys& loa
     }
   }
   return first;
+}
+
+std::string unresolved_in(const File& file) {
+  for (const Address& address : addresses_in(file.parsed.keys)) {
+    if (is_unresolved(file, address.host)) {
+      return shown(address.host);
+    }
+  }
+  return {};
+}
+
+std::optional<model::FileError> name_error_in(const File& file) {
+  if (file.dialect == Dialect::v2) {
+    return std::nullopt;
+  }
+  std::map<int, std::pair<std::string, std::string>> firsts;  // host and address, by link
+  for (const Address& one : addresses_in(file.parsed.keys)) {
+    const auto error = [&](std::string reason) {
+      return model::FileError{line_of(file.parsed, one.key), std::move(reason), true};
+    };
+    if (is_unresolved(file, one.host)) {
+      const int family = family_in(file);
+      return error(fmt::format("the name {} does not resolve{}", shown(one.host),
+                               family == AF_UNSPEC ? "" : " with this totem.ip_version"));
+    }
+    const auto address = address_of(file, one.host);
+    if (!address) {
+      continue;
+    }
+    const auto& [host, first] = firsts.try_emplace(one.link, one.host, *address).first->second;
+    if (is_ipv6(first) != is_ipv6(*address) && (is_host_name(host) || is_host_name(one.host))) {
+      return error(fmt::format("link {} mixes IPv4 and IPv6: {} has {}, and {} has {}", one.link,
+                               shown(host), first, shown(one.host), *address));
+    }
+  }
+  return std::nullopt;
 }
 
 std::optional<model::FileError> start_error_in(const File& file, const Keys& loaded) {

@@ -11,9 +11,12 @@
 
 namespace corosync_exporter::model {
 
+inline constexpr const char* usual_corosync_conf = "/etc/corosync/corosync.conf";
+
 struct FileError {
   std::size_t line = 0;  // 0 if something is missing
   std::string reason{};
+  bool is_of_a_name = false;  // it depends on what a host name resolves to
   bool operator==(const FileError&) const = default;
 };
 
@@ -22,7 +25,7 @@ struct SettingChange {
   std::string setting{};
   std::optional<std::string> in_force{};
   std::optional<std::string> next{};
-  bool needs_restart = false;  // of the whole cluster; otherwise a reload applies it
+  bool needs_restart = false;  // of the whole cluster; otherwise a reload may apply it
   bool operator==(const SettingChange&) const = default;
 };
 

@@ -20,7 +20,7 @@ Html finding_item(const checks::Finding& finding) {
   const std::string_view severity = name_of(finding.severity);
   Html html;
   html << "<li class='" << severity << "'>" << icon(severity) << "<div><p class='problem'>"
-       << finding.problem.message << "</p><p class='advice'>" << finding.problem.advice << " <code>"
+       << finding.message << "</p><p class='advice'>" << finding.advice << " <code>"
        << finding.check << "</code>";
   if (is_unsafe(finding)) {
     html << " " << what_to_do("CorosyncConfigUnsafe");

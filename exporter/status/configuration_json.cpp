@@ -7,8 +7,8 @@ namespace {
 Json finding_object(const checks::Finding& finding) {
   return {{"check", finding.check},
           {"severity", name_of(finding.severity)},
-          {"message", finding.problem.message},
-          {"advice", finding.problem.advice}};
+          {"message", finding.message},
+          {"advice", finding.advice}};
 }
 
 }  // namespace

@@ -24,9 +24,10 @@ function(read_runbook docs result)
   string(APPEND html "${checks}")
   string(REGEX MATCHALL "<h2>[A-Za-z]+</h2>" headings "${html}")
   string(REPLACE ">checks.md</a>" ">The last section</a>" html "${html}")
-  string(REGEX REPLACE "<a href=\"checks.md[^\"]*\">" "<a :checks>" html "${html}") # the next line leaves these
+  string(REGEX REPLACE "<a href=\"checks.md[^\"]*\">" "<a :checks>" html "${html}") # the colon keeps a link
+  string(REGEX REPLACE "<a href=\"(runbook.md)?#restarts\">" "<a :restarts>" html "${html}")
   string(REGEX REPLACE "<a href=\"[^\":]*\">([^<]*|<code>[^<]*</code>)</a>" "\\1" html "${html}")
-  string(REPLACE "<a :checks>" "<a href=\"#checks\">" html "${html}")
+  string(REGEX REPLACE "<a :([a-z]+)>" "<a href=\"#\\1\">" html "${html}")
   set(contents "")
   foreach(heading IN LISTS headings)
     string(REGEX REPLACE "</?h2>" "" name ${heading})

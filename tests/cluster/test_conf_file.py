@@ -127,14 +127,18 @@ class ConfFileTest(LoneCase):
                 self.assertIsInstance(status, Status, 'corosync must start')
                 self.assertEqual(self.about_a_copy(text), set())
 
-    def test_an_empty_first_node_prevents_the_start(self):
-        """`corosync -t` of version 3 accepts it."""
+    def test_what_prevents_the_start_although_it_passes_the_test_of_corosync_3(self):
         plain = corosync_conf(2)
-        text = plain.replace('nodelist {\n', 'nodelist {\nnode {\n}\n')
-        with lone_corosync.started(self.lab, 1, plain):
-            self.assertIn('will_not_start', self.about_a_copy(text))
-        with lone_corosync.started(self.lab, 1, text) as status:
-            self.assertNotIsInstance(status, Status)
+        texts = {'an empty first node': plain.replace('nodelist {\n', 'nodelist {\nnode {\n}\n'),
+                 'a wrong provider': plain.replace('corosync_votequorum', 'votequorum')}
+        if not IS_COROSYNC_2:
+            texts['a wrong priority'] = corosync_conf(2, system={'priority': 'high'})
+        for name, text in texts.items():
+            with self.subTest(name):
+                with lone_corosync.started(self.lab, 1, plain):
+                    self.assertIn('will_not_start', self.about_a_copy(text))
+                with lone_corosync.started(self.lab, 1, text) as status:
+                    self.assertNotIsInstance(status, Status)
 
     def test_the_files_of_the_vendors_do_not_differ_from_themselves_nor_after_a_reload(self):
         plain = {'crypto_cipher': None, 'crypto_hash': None, 'transport': None, 'token': None}

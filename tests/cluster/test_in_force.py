@@ -56,7 +56,7 @@ class UdpuTest(FileCase):
     def test_a_reload_does_not_encrypt(self):
         before = self.start_connected_exporter(1, health.OFTEN)
         checksum = before.page().value(CHECKSUM)
-        self.assertIn('restart of the whole cluster', self.finding(before, 'not_encrypted'))
+        self.assertIn('restart the whole cluster', self.finding(before, 'not_encrypted'))
         self.lab.reload(self.lab.conf(totem={'transport': None}))
         self.assertEqual(self.lab.cmap(1)['totem.crypto_cipher'], 'aes256')
         before.wait_for('corosync_config_last_reload_successful', 1)
@@ -70,7 +70,7 @@ class UdpuTest(FileCase):
 
     def assert_plain(self, exporter, checksum):
         self.assertRegex(self.finding(exporter, 'restart_changes'),
-                         r'totem.transport from "udpu" to "knet".*restart the whole cluster')
+                         r'totem.transport from "udpu" to "knet".*corosync -t, as root on every node.*restart the whole')
         page = exporter.page()
         self.assertEqual(page.series('corosync_config_crypto_info'),
                          {labels(model='none', cipher='none', hash='none'): 1})
@@ -153,6 +153,12 @@ class FileTest(FileCase):
         wait_until(lambda: 'Make the name node1 resolve' in findings(exporter).get(check, ''), case.READ_SECONDS,
                    'the advice names the name')
         self.assertNotRegex(str(findings(exporter)), 'Correct the file|whole cluster')
+        if not lab.IS_COROSYNC_2:
+            hosts.write_text(f'{address_of(1)} node1\nfd00::1 node1\n')
+            wait_until(lambda: 'mixes IPv4 and IPv6: node1 has fd00::1' in findings(exporter).get(check, ''),
+                       case.READ_SECONDS, 'the new address prevents the start')
+            self.assertNotRegex(self.finding(exporter, 'restart_changes'), 'reload|whole cluster')
+            self.assertIsNone(self.lab.run(1, 'corosync', '-t'))
         hosts.write_text(f'{address_of(1)} node1\n')
         self.wait_for_none(exporter)
 
@@ -228,7 +234,10 @@ class TwoNodesTest(FileCase):
 
     def test_two_node_turns_wait_for_all_on_whatever_the_same_reload_says(self):
         early = self.start_connected_exporter(1)
-        self.lab.reload(self.lab.conf(quorum={'two_node': 1, 'wait_for_all': 0}))
+        text = self.lab.conf(quorum={'two_node': 1, 'wait_for_all': 0})
+        self.write(1, text)
+        self.assertRegex(self.finding(early, 'restart_changes'), 'reload it .* only if this finding stays.* restart')
+        self.lab.reload(text)
         late = self.start_connected_exporter(1)
         change = 'change quorum.wait_for_all from "1" to "0".'
         for exporter in (early, late):

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Each check with configurations that it must report, and with neighbours that it must not.
 // tests/cluster/test_checks.py and test_checks_at_start.py compare the checks with corosync itself.
-#include <gtest/gtest.h>
+#include <gmock/gmock.h>
 
 #include <optional>
 #include <set>
@@ -81,9 +81,9 @@ std::vector<Case> cases() {
        two().on_disk({.is_parsed = true, .listed_twice = ListedTwice{.value = "2"}}),
        "the id 2 twice"},
       {"restart_changes", two().on_disk({.changes = {token}}),
-       R"(totem.token from unset to "5000". Undo the change, or give all nodes the same file and reload)"},
+       R"(totem.token from unset to "5000". Undo the change and reload, or apply it. Give all nodes the same file, and reload it with corosync-cfgtool -R. Go on only if this finding stays. Test)"},
       {"restart_changes", two().on_disk({.changes = {transport, token, token, token, token}}),
-       "and 1 more. A reload does not apply that."},
+       "and 1 more. Undo the change and reload, or apply it. That needs more than a reload."},
       {"restart_changes", two().on_disk({.not_compared = "Permission denied"})},
       {"restart_changes", two().on_disk({.not_compared = "Permission denied", .changes = {token}}),
        "With the file that corosync has last loaded, a restart"},
@@ -91,10 +91,12 @@ std::vector<Case> cases() {
        "Make the name beta resolve"},
       {"will_not_start", two().on_disk({.error = FileError{}, .unresolved = "beta"}),
        "Make the name beta resolve"},
+      {"will_not_start", two().on_disk({.error = FileError{.is_of_a_name = true}}),
+       "Correct the addresses of that name"},
       {"will_not_start", two().with(two_node).with_device("ffsplit", 1),
        "because two_node and a quorum device"},
       {"will_not_start", two().with(last_man).with_device("ffsplit", 1),
-       "Remove the device. Reload before"},
+       "Remove the device. Until then"},
       {"will_not_start", two().with(tie_breaker).with_device("ffsplit", 1), "Remove the device."},
       {"will_not_start", two().with(downscale).with_device("ffsplit", 1),
        "Remove allow_downscale, or remove the device."},
@@ -258,7 +260,7 @@ std::string sentences(const Case& row) {
   const Review made = review(row.cluster.story()).value_or(Review{});
   for (const Finding& finding : made.findings) {
     if (finding.check == row.check) {
-      return finding.problem.message + " " + finding.problem.advice;
+      return finding.message + " " + finding.advice;
     }
   }
   return {};
@@ -272,6 +274,51 @@ TEST(ChecksTest, EachFindsItsCasesAndNotTheirNeighbours) {
     EXPECT_EQ(said.empty(), row.says.empty()) << said;
     EXPECT_NE(said.find(row.says), std::string::npos) << said;
   }
+}
+
+TEST(ChecksTest, EachAdviceToRestartBeginsWithTheTestOnEveryNode) {
+  std::set<std::string_view> advising;
+  for (const Case& row : cases()) {
+    for (const Finding& finding : review(row.cluster.story()).value_or(Review{}).findings) {
+      if (const auto restart = finding.advice.find("estart"); restart != std::string::npos) {
+        advising.insert(finding.check);
+        EXPECT_LT(finding.advice.find("corosync -t, as root on every node"), restart)
+            << finding.advice;
+      }
+    }
+  }
+  EXPECT_THAT(advising,
+              ::testing::IsSupersetOf({"restart_changes", "node_listed_twice", "loopback_address",
+                                       "option_disabled", "two_node_without_wait_for_all"}));
+}
+
+TEST(ChecksTest, TheTestIsOfTheFileThatCorosyncReads) {
+  Configured cluster = two().on_disk({.changes = {{}}});
+  cluster.file.value().file = "/srv/other.conf";
+  EXPECT_THAT(sentences({"restart_changes", cluster}),
+              ::testing::HasSubstr("corosync -t -c /srv/other.conf,"));
+}
+
+TEST(ChecksTest, NothingAdvisesAReloadOrARestartWhileCorosyncWillNotStart) {
+  const NextStart refused{.error = FileError{}, .changes = {{.needs_restart = true}}};
+  for (const Policy& policy : {Policy{}, Policy{.ignored = {"will_not_start"}}}) {
+    for (Case& row : cases()) {
+      const Review made = review(row.cluster.on_disk(refused).story(), policy).value_or(Review{});
+      EXPECT_FALSE(made.findings.empty());
+      for (const Finding& finding : made.findings) {
+        EXPECT_THAT(
+            finding.advice,
+            ::testing::Not(::testing::ContainsRegex("[Rr]estart|Reload|(and|with a) reload")));
+      }
+    }
+  }
+}
+
+TEST(ChecksTest, NorDoesAnotherFindingWhileANodeIsListedTwice) {
+  const Configured cluster = two().on_disk(
+      {.changes = {{}}, .is_parsed = true, .listed_twice = ListedTwice{.value = "2"}});
+  EXPECT_THAT(sentences({"restart_changes", cluster}),
+              ::testing::EndsWith(". First correct what keeps a node from starting."));
 }
 
 TEST(ChecksTest, EachHasCasesOfBothKinds) {

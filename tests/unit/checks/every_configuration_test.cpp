@@ -236,8 +236,8 @@ bool has(const std::string& text, const std::string& part) {
 }
 
 bool says_split_brain(const Finding& finding) {
-  return has(finding.problem.message, "can both have quorum") ||
-         has(finding.problem.message, "cut off keeps its quorum");
+  return has(finding.message, "can both have quorum") ||
+         has(finding.message, "cut off keeps its quorum");
 }
 
 TEST(EveryConfigurationTest, AFindingNamesEachSplitBrain) {
@@ -334,7 +334,7 @@ const std::vector<Claim>& claims() {
 TEST(EveryConfigurationTest, NoFindingClaimsWhatDoesNotHappen) {
   for (const Cluster& cluster : clusters()) {
     for (const Finding& finding : findings_about(cluster)) {
-      const std::string& message = finding.problem.message;
+      const std::string& message = finding.message;
       bool is_understood = false;
       for (const auto& [words, holds] : claims()) {
         for (std::sregex_iterator found{message.begin(), message.end(), words};
@@ -367,7 +367,6 @@ void do_as_told(File& file, std::string words) {
       {"remove the device",
        [](File& to, std::uint32_t) { to.algorithm.clear(), to.device_votes.reset(); }},
       {"remove two_node", [](File& to, std::uint32_t) { to.two_node = false; }},
-      {"restart the cluster", [](File&, std::uint32_t) {}},
       {"set auto_tie_breaker", [](File& to, std::uint32_t) { to.auto_tie_breaker = true; }},
       {"set auto_tie_breaker_node to lowest",
        [](File& to, std::uint32_t) { to.tie_breaker_node = "lowest"; }},
@@ -387,23 +386,35 @@ void do_as_told(File& file, std::string words) {
   edits.at(words)(file, number);
 }
 
+auto options_of(const Daemon& daemon) {
+  return std::array{*daemon.wait_for_all, daemon.last_man_standing, daemon.auto_tie_breaker,
+                    daemon.allow_downscale};
+}
+
 // The cluster after each choice that the advice leaves, and a reload or the restart that it asks
-// for.
+// for. While corosync would not start, no finding says how to apply a change; restart_changes does
+// that afterwards, and asks for a restart if a reload leaves other options in force.
 std::vector<Cluster> following(const Cluster& cluster, const std::string& advice) {
   static const std::regex form{
-      R"(([^.]*)\.(?: To be safe, also ([^.]*)\.)?(?: Reload before any node restarts\.)?)"};
+      R"((?:(?!Test|First)([^.]*)\. ?)?(?:To be safe, also ([^.]*)\. ?)?((?:That|Test|First|Until) .*)?)"};
   static const std::regex either{", (or )?"};
   static const std::regex both{",? and "};
   std::smatch found;
   EXPECT_TRUE(std::regex_match(advice, found, form)) << advice;
   std::vector<Cluster> results;
-  for (const std::string& choice : split(found[1], either)) {
+  for (const std::string& choice :
+       found[1].matched ? split(found[1], either) : std::vector<std::string>{""}) {
     const std::string all = choice + (found[2].matched ? " and " + found[2].str() : "");
     File file = cluster.file;
-    for (const std::string& words : split(all, both)) {
+    for (const std::string& words : all.empty() ? std::vector<std::string>{} : split(all, both)) {
       do_as_told(file, words);
     }
-    const auto next = has(all, "estart the cluster") ? start(file) : std::nullopt;
+    const auto fresh = start(file);
+    const bool restarts =
+        start(cluster.file)
+            ? has(found[3], "restart the whole cluster")
+            : fresh && options_of(*fresh) != options_of(reload(cluster.daemon, file));
+    const auto next = restarts ? fresh : std::nullopt;
     results.push_back(
         {file, reload(next.value_or(cluster.daemon), file), next ? file : cluster.first});
   }
@@ -417,9 +428,9 @@ bool is_unsafe(const Cluster& cluster) {
 TEST(EveryConfigurationTest, NoAdviceMakesASplitBrainPossibleOrAStartImpossible) {
   for (const Cluster& cluster : clusters()) {
     for (const Finding& finding : findings_about(cluster)) {
-      for (const Cluster& result : following(cluster, finding.problem.advice)) {
+      for (const Cluster& result : following(cluster, finding.advice)) {
         const std::string story =
-            text_of(cluster) + "\n  " + finding.problem.advice + "\n  " + text_of(result);
+            text_of(cluster) + "\n  " + finding.advice + "\n  " + text_of(result);
         EXPECT_TRUE(is_unsafe(cluster) || !is_unsafe(result)) << story;
         EXPECT_TRUE(!start(cluster.file) || start(result.file)) << story;
       }
@@ -435,7 +446,7 @@ TEST(EveryConfigurationTest, FollowingTheAdviceEndsEachSplitBrain) {
       const auto finding =
           start(cluster.file) ? std::ranges::find_if(findings, says_split_brain) : findings.begin();
       if (finding != findings.end()) {
-        cluster = following(cluster, finding->problem.advice).at(0);
+        cluster = following(cluster, finding->advice).at(0);
       }
     }
     EXPECT_FALSE(is_unsafe(cluster)) << text_of(first) << "\n  " << text_of(cluster);
@@ -445,7 +456,7 @@ TEST(EveryConfigurationTest, FollowingTheAdviceEndsEachSplitBrain) {
 std::string messages_about(const Cluster& cluster) {
   std::string text;
   for (const Finding& finding : findings_about(cluster)) {
-    text += (text.empty() ? "\"" : ", \"") + finding.problem.message + "\"";
+    text += (text.empty() ? "\"" : ", \"") + finding.message + "\"";
   }
   return "[" + text + "]";
 }
@@ -525,8 +536,7 @@ TEST(EveryConfigurationTest, TheSampleForCorosyncIsCurrent) {
          cluster.file.votes.size() <= 4 ? findings_about(cluster) : std::vector<Finding>{}) {
       if (int& number = taken[{finding.check, says_split_brain(finding)}]; number < 2) {
         lines += json_of_trial(cluster);
-        lines +=
-            number++ == 0 ? json_of_trial(following(cluster, finding.problem.advice).at(0)) : "";
+        lines += number++ == 0 ? json_of_trial(following(cluster, finding.advice).at(0)) : "";
         break;
       }
     }

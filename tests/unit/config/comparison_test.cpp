@@ -72,7 +72,7 @@ std::string changes(const InForce& now, const Keys& next, const Nodes& nodes = {
 
 TEST(ComparisonTest, EachSettingCountsUnlessItIsKnownToBeHarmless) {
   EXPECT_EQ(changes(started(), {{"totem.token", "5000"}, {"totem.novel", "1"}}),
-            "totem.novel: - > 1!;totem.token: 3000 > 5000;");
+            "totem.novel: - > 1;totem.token: 3000 > 5000;");
   EXPECT_EQ(changes(started(), {{"totem.transport", "knet"},
                                 {"totem.cluster_uuid", "a"},
                                 {"totem.interface.0.mcastport", "5405"},

@@ -2,6 +2,7 @@
 #include "config/file_watch.h"
 
 #include <gtest/gtest.h>
+#include <sys/socket.h>
 
 #include <atomic>
 #include <chrono>
@@ -16,7 +17,7 @@ namespace {
 std::atomic<bool> name_server_hangs{false};
 std::atomic<int> hanging_lookups{0};
 
-HostLookup::Addresses resolve_unless_it_hangs(const std::string& /*host*/) {
+HostLookup::Addresses resolve_unless_it_hangs(const std::string& /*host*/, int /*family*/) {
   if (name_server_hangs) {
     ++hanging_lookups;
     name_server_hangs.wait(true);
@@ -68,6 +69,26 @@ TEST(FileWatchTest, AChangedFileIsPendingWhileANameServerHangsAndNothingWaitsFor
   }
   name_server_hangs = false;
   name_server_hangs.notify_all();
+}
+
+// As if /etc/hosts had an IPv6 address, and only the name server an IPv4 address.
+HostLookup::Addresses resolve_by_family(const std::string& /*host*/, int family) {
+  return {family == AF_INET ? "10.0.0.1" : "fd00::1"};
+}
+
+TEST(FileWatchTest, AsksForTheFamilyThatCorosyncAsksFor) {
+  const TemporaryDirectory directory;
+  const std::filesystem::path path = directory.path() / "corosync.conf";
+  const auto address_with = [&](const std::string& line) {
+    std::ofstream{path} << "totem {\n" << line << "\n}\nnodelist {\nnode {\nring0_addr: a\n}\n}";
+    FileWatch watch{[] {}, resolve_by_family};
+    watch.follow({.path = path});
+    EXPECT_TRUE(comes_true([&] { return !watch.newest()->is_pending; }));
+    return address_of(*watch.newest(), "a");
+  };
+  EXPECT_EQ(address_with("ip_version: ipv4"), "10.0.0.1");
+  EXPECT_EQ(address_with("transport: udp"), "10.0.0.1");
+  EXPECT_EQ(address_with("ip_version: ipv4-6"), "fd00::1");
 }
 
 }  // namespace

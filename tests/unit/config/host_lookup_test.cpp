@@ -2,6 +2,7 @@
 #include "config/host_lookup.h"
 
 #include <gmock/gmock.h>
+#include <sys/socket.h>
 
 #include <atomic>
 #include <chrono>
@@ -24,7 +25,7 @@ class HostLookupTest : public ::testing::Test {
     static NameServer only;
     return only;
   }
-  static Addresses ask_server(const std::string& host) {
+  static Addresses ask_server(const std::string& host, int /*family*/) {
     ++server().questions;
     while (server().hangs) {
       std::this_thread::yield();
@@ -54,7 +55,9 @@ TEST_F(HostLookupTest, AnAddressNeedsNoNameServer) {
 }
 
 TEST_F(HostLookupTest, TheMachineKnowsLocalhost) {
-  EXPECT_THAT(HostLookup::resolve("localhost"), ::testing::Contains("127.0.0.1"));
+  EXPECT_THAT(HostLookup::resolve("localhost", AF_UNSPEC), ::testing::Contains("127.0.0.1"));
+  EXPECT_THAT(HostLookup::resolve("localhost", AF_INET6),
+              ::testing::Not(::testing::Contains("127.0.0.1")));
 }
 
 TEST_F(HostLookupTest, ANameServerThatHangsKeepsNobodyWaitingAndGetsOneQuestion) {

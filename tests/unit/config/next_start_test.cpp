@@ -63,6 +63,9 @@ TEST_F(NextStartTest, ButItsNamesCountAndWhatAToolHasSet) {
   File same = file(text(), Origin::same_file);
   same.hosts["beta"] = {"10.0.0.9"};
   EXPECT_THAT(found(same), HasSubstr(R"*(to "beta (10.0.0.9)")*"));
+  same.hosts["beta"] = {"10.0.0.2", "fd00::2"};
+  EXPECT_THAT(found(same),
+              HasSubstr("link 0 mixes IPv4 and IPv6: 10.0.0.1 has 10.0.0.1, and beta has fd00::2"));
   same.hosts["beta"] = {};
   EXPECT_EQ(found(same), "the name beta does not resolve");
   start(text("token: 5000"));
@@ -81,6 +84,20 @@ TEST_F(NextStartTest, ACipherThatCorosyncHasLoadedIsNoError) {
   reload(text("crypto_cipher: future"));
   EXPECT_EQ(found(file(text("crypto_cipher: future"))), "");
   EXPECT_THAT(found(file(text("crypto_cipher: aes256"))), HasSubstr("needs a crypto_hash"));
+}
+
+TEST_F(NextStartTest, WhatCorosyncRefusesOnlyAfterItsTestIsAnError) {
+  const auto with_priority = [](const std::string& value) {
+    return file(text() + "system {\npriority: " + value + "\n}\n");
+  };
+  for (const char* const right : {"max", "min", "-5", "+05", ""}) {
+    EXPECT_EQ(found(with_priority(right)), "") << right;
+  }
+  for (const char* const wrong : {"high", "5 # nice", "2147483648"}) {
+    EXPECT_EQ(found(with_priority(wrong)), "system.priority must be max, min or a number") << wrong;
+  }
+  EXPECT_THAT(found(file(text() + "quorum {\nprovider: votequorum\n}\n")),
+              HasSubstr("quorum.provider must be one of"));
 }
 
 TEST_F(NextStartTest, WithoutTheFileWhatIsLoadedIsCompared) {

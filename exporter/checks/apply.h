@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// How to put a change into force: all advice to reload or to restart.
+//
+// Our model of corosync has holes, and after a restart there may be no way back. So a restart
+// always begins with corosync's own test of the file, and a reload is never promised to be enough.
+//
+// Pure.
+#pragma once
+
+#include <string>
+
+#include "checks/check.h"
+
+namespace corosync_exporter::checks {
+
+[[nodiscard]] std::string restart_this_node(const Facts& facts);
+[[nodiscard]] std::string restart_the_cluster(const Facts& facts);
+[[nodiscard]] std::string restart_if_it_stays(const Facts& facts);
+
+// These two are for a changed file. The first is for each change that a reload may apply.
+[[nodiscard]] std::string apply_by_reload(const Facts& facts);
+[[nodiscard]] std::string apply_by_restart(const Facts& facts);
+
+}  // namespace corosync_exporter::checks
