@@ -71,6 +71,7 @@ add_library(config STATIC
   config/in_force.cpp
   config/key_values.cpp
   config/keys.cpp
+  config/mount.cpp
   config/next_start.cpp
   config/parser.cpp
   config/service.cpp

@@ -18,6 +18,7 @@
 #include "base/descriptor.h"
 #include "base/mutex.h"
 #include "config/cmap_keys.h"
+#include "config/mount.h"
 
 namespace corosync_exporter::config {
 
@@ -83,6 +84,12 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
       watch(file.path);
       file = read_file(*wanted);
     }
+    if (const auto mount = mount_of(file.path); mount && first_mount_.is_replaced(*mount)) {
+      // deploy/may-stop knows the words "was replaced".
+      file = {.path = file.path,
+              .unreadable = "it was replaced, and the exporter's container still has the old one",
+              .dialect = file.dialect};
+    }
     file.origin = first_text_.origin_of(file);
     for (const Address& address : addresses_in(file.parsed.keys)) {
       file.hosts[address.host] = {};
@@ -134,6 +141,12 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
     inotify_add_watch(events_.get(), "/etc/hosts", changes);
     is_watched_ = inotify_add_watch(events_.get(), path.c_str(), changes) >= 0;
     is_watched_ = inotify_add_watch(events_.get(), directory.c_str(), changes) >= 0 || is_watched_;
+    // A directory or a link on the way to the file may be replaced, too.
+    for (auto step = std::filesystem::path{path}; step.has_relative_path();
+         step = step.parent_path()) {
+      inotify_add_watch(events_.get(), step.c_str(),
+                        IN_MOVE_SELF | IN_DELETE_SELF | IN_DONT_FOLLOW | IN_MASK_ADD);
+    }
     watched_ = path;
   }
 
@@ -169,6 +182,7 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
   std::string watched_;
   bool is_watched_ = false;
   FirstText first_text_;
+  FirstMount first_mount_;
 
   mutable Mutex mutex_;
   std::function<void()> wake_ GUARDED_BY(mutex_);  // empty: the thread ends

@@ -8,6 +8,7 @@
 #include <chrono>
 #include <cstdint>
 #include <ctime>
+#include <deque>
 #include <fstream>
 #include <sstream>
 #include <string>
@@ -27,12 +28,13 @@ std::optional<struct stat> status_of(const std::filesystem::path& path) {
   return lstat(path.c_str(), &status) == 0 ? std::optional{status} : std::nullopt;
 }
 
-// Unlike the time of the last modification, no tool can set this one.
+// The ctime of a file. No tool can set it, unlike the mtime, and a rename changes it, too.
 SystemTime last_change(const struct stat& status) {
   return SystemTime{duration_of(status.st_ctim)};
 }
 
-// Field 22 in proc_pid_stat(5). The second one is the name, which may have spaces.
+// The start time is field 22 in proc_pid_stat(5). Field 2 is the program's name, which may have
+// spaces, so counting begins after its closing parenthesis.
 std::optional<SystemTime> start_of_process(int pid) {
   constexpr int fields_between = 19;
   std::string line;
@@ -54,9 +56,9 @@ std::optional<SystemTime> start_of_process(int pid) {
 
 }  // namespace
 
-// The sandbox of our service hides the process. Systemd makes that link before it starts a service,
-// and removes it at the end. If the clock was set since, one of the two times is still early
-// enough.
+// The sandbox of our service hides corosync's process. But systemd makes the link "invocation:…"
+// before it starts a service, and removes it at the end. If somebody has set the clock since, the
+// start of the process and the ctime of the link differ, and the earlier one is safe.
 std::optional<SystemTime> start_of_corosync(int pid, const std::filesystem::path& root) {
   auto start = start_of_process(pid);
   if (const auto link = status_of(root / "run/systemd/units/invocation:corosync.service")) {
@@ -65,28 +67,32 @@ std::optional<SystemTime> start_of_corosync(int pid, const std::filesystem::path
   return start <= std::chrono::system_clock::now() ? start : std::nullopt;
 }
 
-bool is_unchanged_since(std::filesystem::path path, SystemTime time) {
-  constexpr int most_symbolic_links = 8;
-  for (int link = 0; link < most_symbolic_links; ++link) {
-    const auto file = status_of(path);
-    const auto directory = status_of(path.parent_path());
-    if (!file || !directory || last_change(*file) >= time) {
-      return false;
-    }
-    // A new neighbour sets both times of a directory. One that was moved here has only a new
-    // change.
-    if (last_change(*directory) >= time &&
-        (S_ISLNK(directory->st_mode) ||
-         duration_of(directory->st_ctim) != duration_of(directory->st_mtim))) {
+// Follows the path name by name, as the kernel does. A name that gets another target changes the
+// ctime of both its directory and that target. So one old ctime of the two proves that it has not.
+bool is_unchanged_since(const std::filesystem::path& path, SystemTime time) {
+  constexpr int most_symbolic_links = 40;
+  const auto is_old = [&](const std::filesystem::path& one) {
+    const auto status = status_of(one);
+    return status && last_change(*status) < time;
+  };
+  std::filesystem::path reached = "/";  // it has no symbolic link
+  std::deque<std::filesystem::path> names{path.begin(), path.end()};
+  for (int links = 0; !names.empty() && links <= most_symbolic_links;) {
+    const std::filesystem::path next = reached / names.front();
+    names.pop_front();
+    if (next != "/" && !is_old(reached) && !is_old(next)) {
       return false;
     }
     std::error_code is_no_link;
-    path = path.parent_path() / std::filesystem::read_symlink(path, is_no_link);
+    const std::filesystem::path target = std::filesystem::read_symlink(next, is_no_link);
     if (is_no_link) {
-      return true;
+      reached = next;
+    } else {
+      names.insert(names.begin(), target.begin(), target.end());
+      ++links;
     }
   }
-  return false;
+  return path.is_absolute() && names.empty() && is_old(reached);
 }
 
 }  // namespace corosync_exporter::config

@@ -16,7 +16,8 @@ namespace corosync_exporter::config {
 [[nodiscard]] std::optional<SystemTime> start_of_corosync(int pid,
                                                           const std::filesystem::path& root);
 
-// Whether the path has led to the same content ever since `time`.
-[[nodiscard]] bool is_unchanged_since(std::filesystem::path path, SystemTime time);
+// Whether the path has led to the same content ever since `time`, through the same directories and
+// symbolic links. A new mount does not show.
+[[nodiscard]] bool is_unchanged_since(const std::filesystem::path& path, SystemTime time);
 
 }  // namespace corosync_exporter::config

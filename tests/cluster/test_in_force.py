@@ -20,6 +20,7 @@ from waiting import wait_until
 
 CHECKSUM = 'corosync_config_checksum'
 STRICT = ['--strict', '--local']
+OTHER_PORT = 'a restart changes totem.interface.0.mcastport from "5405" to "5500"'
 
 
 def findings(exporter):
@@ -36,6 +37,15 @@ class FileCase(MaintenanceCase):
 
     def finding(self, exporter, check):
         return wait_until(lambda: findings(exporter).get(check), case.READ_SECONDS, f'there is {check}')
+
+    def with_the_program(self):
+        """A prefix with which the script finds the program."""
+        (self.home / 'corosync-exporter').symlink_to(program.program().resolve())
+        return ('env', f'PATH={self.home}:{os.environ["PATH"]}')
+
+    def with_another_port(self):
+        number = 'ringnumber' if lab.IS_COROSYNC_2 else 'linknumber'
+        return self.lab.conf(totem=self.CONF.get('totem', {}) | {'interface': {number: 0, 'mcastport': 5500}})
 
     def wait_for_none(self, exporter):
         def has_none():
@@ -205,20 +215,17 @@ class FileTest(FileCase):
         os.chown(file, 1, 1)
         file.chmod(0o600)
         self.start_exporters(run_as=('setpriv', '--bounding-set=-dac_override,-dac_read_search'))
-        (self.home / 'corosync-exporter').symlink_to(program.program().resolve())
-        installed = ('env', f'PATH={self.home}:{os.environ["PATH"]}')
+        installed = self.with_the_program()
         self.assertRegex(self.wait_for_script(1, STRICT, 0, installed),
                          r'has not compared corosync.conf with what is in force: Permission denied\n'
                          r'as root: this node: may stop: [^;]*\n')
 
-        number = 'ringnumber' if lab.IS_COROSYNC_2 else 'linknumber'
-        other_port = self.lab.conf(totem={'config_version': 1, 'interface': {number: 0, 'mcastport': 5500}})
-        note = 'a restart changes totem.interface.0.mcastport from "5405" to "5500"'
+        other_port = self.with_another_port()
         self.write(1, other_port)
-        self.assertRegex(self.wait_for_script(1, STRICT, 3, installed), f'as root: .*{note}')
+        self.assertRegex(self.wait_for_script(1, STRICT, 3, installed), f'as root: .*{OTHER_PORT}')
         self.lab.reload(other_port)
         self.assertIn('last loaded', self.finding(self.exporters[1], 'restart_changes'))
-        self.assertIn(note, ' '.join(json.loads(self.exporters[1].get('/api/v1/may-stop').body)['notes']))
+        self.assertIn(OTHER_PORT, ' '.join(json.loads(self.exporters[1].get('/api/v1/may-stop').body)['notes']))
         self.lab.reload(self.lab.conf())
         self.wait_for_script(1, STRICT, 0, installed)
 
@@ -227,6 +234,61 @@ class FileTest(FileCase):
             exporter = self.start_connected_exporter(1, f'--corosync.config-file={flag}')
             wait_until(lambda: words in exporter.get('/').body, case.READ_SECONDS, 'the page says so')
             self.assertEqual(findings(exporter).keys(), {'single_link'})
+
+
+class PathTest(FileCase):
+    """The path of corosync.conf leads to another file than before."""
+
+    NODES = 2
+    CONF = {'quorum': {'two_node': 1}}
+
+    def replace_under_a_container(self, command):
+        file = self.lab.etc(1) / 'corosync.conf'
+        self.addCleanup(file.write_text, self.lab.conf())
+        (self.home / 'own').mkdir()
+        (self.home / 'own' / 'corosync.conf').touch()
+        self.start_exporters(run_as=(
+            'unshare', '--mount', '--propagation', 'unchanged', 'sh', '-c',
+            'mount --bind /etc/corosync/corosync.conf $0/corosync.conf && mount --rbind $0 /etc/corosync && exec "$@"',
+            self.home / 'own'))
+        self.assertNotIn('not compared', self.wait_for_script(1, STRICT, 0))
+        subprocess.run(['sh', '-c', command, file], check=True)
+        self.assertIn('it was replaced', self.wait_for_script(1, STRICT, 3))
+        installed = self.with_the_program()
+        self.wait_for_script(1, STRICT, 0, installed)
+        file.write_text(self.with_another_port())
+        self.assertIn(OTHER_PORT, self.wait_for_script(1, STRICT, 3, installed))
+
+    def test_a_container_has_only_the_file_and_that_is_replaced(self):
+        self.replace_under_a_container('sed -i "1i # new" $0')
+
+    def test_the_same_with_a_tool_that_keeps_the_old_file(self):
+        self.replace_under_a_container('cp $0 $0.new && mv $0 $0.old && mv $0.new $0')
+
+    def test_root_does_not_rely_on_the_copy_that_the_exporter_reads(self):
+        copy = self.home / 'copy.conf'
+        copy.write_text(self.lab.conf())
+        self.start_exporters(f'--corosync.config-file={copy}')
+        installed = self.with_the_program()
+        self.assertNotIn('as root', self.wait_for_script(1, STRICT, 0, installed))
+        self.write(1, self.with_another_port())
+        self.assertIn(OTHER_PORT, self.wait_for_script(1, STRICT, 3, installed))
+
+    def test_a_link_to_a_directory_that_now_has_an_older_file(self):
+        etc = self.lab.etc(1)
+        for name, text in (('older', self.with_another_port()), ('newer', self.lab.conf())):
+            (etc / name / 'cluster').mkdir(parents=True)
+            (etc / name / 'cluster' / 'conf').write_text(text)
+        (etc / 'current').symlink_to('newer')
+        (etc / 'corosync.conf').rename(etc / 'plain')
+        self.addCleanup((etc / 'plain').rename, etc / 'corosync.conf')
+        (etc / 'corosync.conf').symlink_to('current/cluster/conf')
+        self.lab.restart(self.lab.conf())
+        early = self.start_connected_exporter(1)
+        self.wait_for_none(early)
+        subprocess.run(['ln', '-sfn', 'older', etc / 'current'], check=True)
+        for exporter in (early, self.start_connected_exporter(1)):
+            self.assertIn('mcastport', self.finding(exporter, 'restart_changes'))
 
 
 class TwoNodesTest(FileCase):

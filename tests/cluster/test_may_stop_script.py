@@ -75,6 +75,15 @@ class ScriptTest(MaintenanceCase):
         self.wait_for_script(2, ['--strict', '--local'], 0)
 
 
+class NumbersTest(MaintenanceCase):
+    CONF = {'names': {1: '0', 2: '1', 3: '2'}}
+
+    def test_local_does_not_take_its_id_for_a_name(self):
+        self.start_exporters()
+        for node in self.lab.nodes:
+            self.wait_for_script(node, ['--strict', '--local'], 0)
+
+
 class ServiceFlagsTest(MaintenanceCase):
     """Each exporter listens only on its node's address."""
 

@@ -97,6 +97,28 @@ TEST_F(OriginTest, NorIsOneThatTakesItsPlace) {
   EXPECT_EQ(origin(), Origin::unknown);
 }
 
+TEST_F(OriginTest, NorIsOneToWhichALinkOnTheWayLeadsNow) {
+  write("old/sub/used", "totem {\n");
+  write("new/sub/used", "totem {\n}\n");
+  std::filesystem::create_directory_symlink("new", root / "current");
+  std::filesystem::create_directory_symlink("../current", root / "conf/link");
+  serve(root / "conf/link/sub/used");
+  start();
+  EXPECT_EQ(origin(), Origin::same_file);
+  std::filesystem::remove(root / "current");
+  std::filesystem::create_directory_symlink("old", root / "current");
+  EXPECT_EQ(origin(), Origin::unknown);
+}
+
+TEST_F(OriginTest, NorOneWhoseDirectoryWasMovedThereAndThenGotANewFile) {
+  write("spare/used", "totem {\n");
+  start();
+  std::filesystem::rename(root / "conf", root / "old");
+  std::filesystem::rename(root / "spare", root / "conf");
+  write("conf/neighbour", "");
+  EXPECT_EQ(origin(), Origin::unknown);
+}
+
 TEST(FirstTextTest, KnowsTheTextAgainAndTrustsNoTimeAfterAChange) {
   FirstText first;
   EXPECT_EQ(first.origin_of({.digest = 1, .origin = Origin::same_file}), Origin::same_file);
