@@ -68,6 +68,11 @@ class Comparison {
                         .needs_restart = needs_restart});
   }
 
+  // The default of mcastaddr is in doubt; see default_groups.
+  [[nodiscard]] Value shown(const Keys& keys, const std::string& key) const {
+    return name_in(key) == "mcastaddr" ? text_in(keys, key) : value_of(keys, key, now_.dialect);
+  }
+
   void compare_settings() {
     const Keys& next = next_.parsed.keys;
     auto keys = names_in(now_.keys, next);
@@ -75,8 +80,7 @@ class Comparison {
     for (const std::string& key : keys) {
       if (!key.starts_with("runtime.") && !key.starts_with("nodelist.node.") &&
           !has_same_effect(now_, next, key)) {
-        add(key, value_of(now_.keys, key, now_.dialect), value_of(next, key, now_.dialect),
-            needs_restart(now_, next, key));
+        add(key, shown(now_.keys, key), shown(next, key), needs_restart(now_, next, key));
       }
     }
   }

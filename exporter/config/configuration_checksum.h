@@ -55,8 +55,9 @@ inline constexpr std::array compared_quorum_keys{"quorum.provider",
 // The result has at most 48 bits, so that it fits a double.
 [[nodiscard]] std::uint64_t checksum_of(const Keys& keys, Dialect dialect);
 
-// Of what is in force. Two exporters on one corosync never have different ones. So it is empty if a
-// value is unknown, and also if `unremembered`, the result without memory, would have another one.
+// Of what is in force. Two exporters with the same corosync and the same file never have different
+// ones. So it is empty if a value is unknown, and also if `unremembered`, the result without
+// memory, would have another one.
 [[nodiscard]] std::optional<std::uint64_t> agreed_checksum(const InForce& state,
                                                            const InForce& unremembered);
 

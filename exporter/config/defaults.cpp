@@ -137,21 +137,6 @@ bool broadcasts(const Keys& keys, int link) {
   return text_in(keys, link_prefix(link) + "broadcast") == "yes";
 }
 
-// get_cluster_mcast_addr. Corosync 3 takes the family of the node's address.
-std::string multicast_address(const Keys& keys, int link) {
-  constexpr std::uint32_t byte = 256;
-  std::uint32_t id = 0;
-  for (const char character : text_in(keys, "totem.cluster_name").value_or("")) {
-    id = id * 2 + static_cast<std::uint32_t>(character);
-  }
-  id = (id + static_cast<std::uint32_t>(link)) % (byte * byte);
-  const std::string first = text_in(keys, node_prefix(0) + address_field(0)).value_or("");
-  const bool is_ipv6 =
-      text_in(keys, "totem.ip_version") == "ipv6" || first.find(':') != std::string::npos;
-  return is_ipv6 ? fmt::format("ff15::{:x}", id)
-                 : fmt::format("239.192.{}.{}", id / byte, id % (byte - 1));
-}
-
 std::optional<std::string> default_of_link(const Keys& keys, string_view name, int link,
                                            Dialect dialect) {
   constexpr int first_port = 5405;
@@ -160,7 +145,7 @@ std::optional<std::string> default_of_link(const Keys& keys, string_view name, i
     return std::to_string(first_port + link * (broadcasts(keys, link) ? 2 : step));
   }
   if (name == "mcastaddr") {
-    return broadcasts(keys, link) ? "255.255.255.255" : multicast_address(keys, link);
+    return broadcasts(keys, link) ? "255.255.255.255" : default_groups(keys, link).front();
   }
   return std::nullopt;
 }
@@ -214,6 +199,17 @@ std::optional<std::string> default_of(const Keys& keys, string_view key, Dialect
 std::optional<std::string> value_of(const Keys& keys, string_view key, Dialect dialect) {
   auto written = text_in(keys, key);
   return written ? written : default_of(keys, key, dialect);
+}
+
+// get_cluster_mcast_addr in exec/totemconfig.c.
+std::vector<std::string> default_groups(const Keys& keys, int link) {
+  constexpr std::uint32_t byte = 256;
+  std::uint32_t id = 0;
+  for (const char character : text_in(keys, "totem.cluster_name").value_or("")) {
+    id = id * 2 + static_cast<std::uint32_t>(character);
+  }
+  id = (id + static_cast<std::uint32_t>(link)) % (byte * byte);
+  return {fmt::format("239.192.{}.{}", id / byte, id % (byte - 1)), fmt::format("ff15::{:x}", id)};
 }
 
 bool is_unused(const Keys& keys, string_view key, Dialect dialect) {

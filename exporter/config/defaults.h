@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "config/keys.h"
 
@@ -17,6 +18,9 @@ namespace corosync_exporter::config {
 // The written value, or else the default.
 [[nodiscard]] std::optional<std::string> value_of(const Keys& keys, std::string_view key,
                                                   Dialect dialect);
+
+// The two defaults of a link's mcastaddr: for IPv4, which default_of gives, and for IPv6.
+[[nodiscard]] std::vector<std::string> default_groups(const Keys& keys, int link);
 
 // Whether the key has no effect with this version, transport and node list.
 [[nodiscard]] bool is_unused(const Keys& keys, std::string_view key, Dialect dialect);

@@ -14,7 +14,8 @@ namespace {
 
 using std::string_view;
 
-// totem_volatile_config_read in corosync's exec/totemconfig.c, and totemknet_refresh_config.
+// The settings below totem that a reload applies: totem_volatile_config_read in corosync's
+// exec/totemconfig.c, and totemknet_refresh_config in exec/totemknet.c.
 constexpr auto reloaded_in_totem =
     std::to_array<string_view>({"token",
                                 "token_coefficient",
@@ -54,14 +55,15 @@ constexpr auto reloaded_in_totem =
                                 "knet_pong_count"});
 constexpr auto of_crypto = std::to_array<string_view>(
     {"secauth", "crypto_cipher", "crypto_hash", "crypto_model", "keyfile", "key"});
-// votequorum_readconfig in exec/votequorum.c.
+// The options that votequorum reads only at its start: votequorum_readconfig in exec/votequorum.c.
 constexpr auto of_votequorums_start = std::to_array<string_view>(
     {"provider", "wait_for_all", "last_man_standing", "last_man_standing_window",
      "auto_tie_breaker", "auto_tie_breaker_node", "allow_downscale", "expected_votes_tracking"});
-// remove_ro_entries in exec/cfg.c. A reload can delete these from cmap, but cannot set them.
-constexpr auto refused_by_reloads = std::to_array<string_view>(
-    {"version", "ip_version", "rrp_mode", "netmtu", "transport", "cluster_name", "provider"});
-// These reach cmap with a reload, and nothing shows whether they act.
+// The keys that a reload can delete from cmap, but cannot set: remove_ro_entries in exec/cfg.c.
+constexpr auto refused_by_reloads =
+    std::to_array<string_view>({"version", "ip_version", "rrp_mode", "netmtu", "ip_dscp",
+                                "transport", "cluster_name", "provider"});
+// The settings that a reload writes into cmap, and whose value in force nothing shows.
 constexpr auto unobservable = std::to_array<string_view>(
     {"link_mode", "ttl", "last_man_standing_window", "expected_votes_tracking"});
 
@@ -70,11 +72,17 @@ bool has_name(string_view key, const Names& names) {
   return std::ranges::find(names, name_in(key)) != names.end();
 }
 
+// Before 3.1, corosync treats the settings of encryption like those of refused_by_reloads.
+bool is_refused_by_reloads(const InForce& state, string_view key) {
+  return has_name(key, refused_by_reloads) || (!state.reloads_crypto && has_name(key, of_crypto));
+}
+
 std::string transport_of(const InForce& state) {
   return value_of(state.keys, "totem.transport", state.dialect).value_or("");
 }
 
-// From 3.1.9 on, cmap has totem.ip_dscp as a number (get_dscp_value in exec/coroparse.c).
+// A file may give totem.ip_dscp as a name, such as af41, but cmap has its number (get_dscp_value in
+// exec/coroparse.c, from 3.1.10 on).
 long dscp_of(const std::string& text) {
   constexpr long expedited = 46;
   constexpr long per_class = 8;
@@ -85,7 +93,16 @@ long dscp_of(const std::string& text) {
   return text == "ef" ? expedited : std::strtol(text.c_str(), nullptr, 0);
 }
 
-// Leaves a default unwritten, as it probably was.
+// Whether the key, an mcastaddr, may stand for this group. Its default has the family of the node's
+// address, which a name does not show. So both defaults count; a new family shows in the addresses.
+bool may_be_group(const Keys& keys, string_view key, const std::string& group) {
+  const auto written = text_in(keys, key);
+  return std::ranges::any_of(
+      written ? std::vector{*written} : default_groups(keys, link_of(key).value_or(0)),
+      [&](const std::string& one) { return model::is_equal_host(one, group); });
+}
+
+// Gives the key this value. If that is its default, the key is left out, as most files do.
 void set(InForce& state, const std::string& key, const std::string& value) {
   if (value_of(state.keys, key, state.dialect) != value) {
     state.keys.erase(key);
@@ -100,7 +117,8 @@ void set_unknown(InForce& state, const std::string& key) {
   state.unknown.insert(key);
 }
 
-// With udp, corosync binds a group's address, and its own with that port and the one below.
+// The multicast groups that corosync may use. With the transport udp, it binds the group's address
+// and port, and the node's own address with the port below that one.
 std::vector<kernel::UdpSocket> groups_among(const std::vector<kernel::UdpSocket>& bound) {
   std::vector<kernel::UdpSocket> groups;
   std::ranges::copy_if(bound, std::back_inserter(groups), [&](const kernel::UdpSocket& group) {
@@ -111,7 +129,8 @@ std::vector<kernel::UdpSocket> groups_among(const std::vector<kernel::UdpSocket>
   return groups;
 }
 
-// A reload changes no transport that cmap has, but it deletes one whose line is gone.
+// A reload never changes totem.transport in cmap, but deletes that key if its line is gone. Then
+// corosync's sockets show the transport.
 void correct_transport(InForce& state, const Observed& observed) {
   const std::string key = "totem.transport";
   if (state.has_seen_start || state.keys.contains(key) || observed.is_knet == true) {
@@ -130,10 +149,10 @@ void correct_group(InForce& state, const std::string& prefix,
     return value_of(state.keys, prefix + name, state.dialect).value_or("");
   };
   const auto is_configured = [&](const kernel::UdpSocket& group) {
-    const std::string address =
-        value("broadcast") == "yes" ? "255.255.255.255" : value("mcastaddr");
-    return model::is_equal_host(group.address, address) &&
-           std::to_string(group.port) == value("mcastport");
+    const bool has_address = value("broadcast") == "yes"
+                                 ? group.address == "255.255.255.255"
+                                 : may_be_group(state.keys, prefix + "mcastaddr", group.address);
+    return has_address && std::to_string(group.port) == value("mcastport");
   };
   if (groups.empty() || std::ranges::any_of(groups, is_configured)) {
     return;
@@ -147,14 +166,15 @@ void correct_group(InForce& state, const std::string& prefix,
   }
 }
 
-// The kernel does not say whose a port is. So one that corosync may have holds while anybody has
-// it.
+// Finds the port of a link among the bound ones. The kernel does not say which program has a
+// socket. So this takes the remembered, the loaded or the default port, whichever is bound first.
 void correct_port(InForce& state, int link, const std::string& address,
                   const std::vector<kernel::UdpSocket>& bound) {
   const std::string prefix = link_prefix(link);
   const std::string key = prefix + "mcastport";
   const auto loaded = value_of(state.loaded, key, state.dialect);
-  // Knet binds a port only for its first peer, and takes the one that is loaded then.
+  // Knet binds no port while its node is the only one. It binds the loaded port once a peer is
+  // added.
   if (transport_of(state) == "knet" && addresses_on(state.loaded, link) == 1) {
     set(state, key, loaded.value_or(""));
     return;
@@ -178,7 +198,8 @@ void correct_port(InForce& state, int link, const std::string& address,
   set_unknown(state, key);
 }
 
-// Votequorum turns last_man_standing off when it meets one, also after a restart.
+// Whether a node has more than one vote. Votequorum turns last_man_standing off when it meets such
+// a node, and would do so again after a restart.
 bool has_weighted_node(const Keys& loaded, const model::Votes& votes) {
   const auto is_listed = [](const auto& node) {
     return number_in(node.second, "quorum_votes") > 1U;
@@ -202,7 +223,8 @@ void correct_flags(InForce& state, const model::Votes& votes, bool is_tie_breake
   if (votes.auto_tie_breaker || is_tie_breaker_due) {
     correct("quorum.auto_tie_breaker", votes.auto_tie_breaker);
   }
-  // An older corosync 2 keeps what two_node implied at its start, which does no harm.
+  // An older corosync 2 keeps wait_for_all on after a reload has removed two_node. That does no
+  // harm, so the flag counts there only if a file names it.
   if (state.dialect == Dialect::v3 || state.keys.contains("quorum.wait_for_all") ||
       state.loaded.contains("quorum.wait_for_all")) {
     correct("quorum.wait_for_all", votes.wait_for_all);
@@ -244,10 +266,12 @@ bool has_same_effect(const InForce& state, const Keys& next, string_view key) {
   if (name == "ip_dscp") {
     return dscp_of(now.value_or("0")) == dscp_of(then.value_or("0"));
   }
-  if (name == "mcastaddr" && now && then && model::is_equal_host(*now, *then)) {
+  if (name == "mcastaddr" && now && then &&
+      (may_be_group(next, key, *now) || may_be_group(state.keys, key, *then))) {
     return true;
   }
-  // secauth counts through the cipher and the hash. Only pcs reads cluster_uuid.
+  // These settings have no effect of their own. secauth only selects the defaults of cipher and
+  // hash, only pcs reads cluster_uuid, and corosync writes local_node_pos itself.
   constexpr auto harmless =
       std::to_array<string_view>({"secauth", "cluster_uuid", "local_node_pos"});
   return now == then || has_name(key, harmless) || is_unused(state.keys, key, state.dialect) ||
@@ -307,6 +331,21 @@ InForce corrected(InForce state, const Observed& observed) {
   return state;
 }
 
+// Nothing tells such a line from a new one that no reload has applied. So it counts as lost only
+// while it stays as the exporter has first seen it. Transport and provider can be observed instead.
+InForce with_lines_put_back(InForce state, const Keys& file) {
+  if (!state.may_have_lost_lines || !state.first_file) {
+    return state;
+  }
+  for (const auto& [key, value] : file) {
+    if (is_refused_by_reloads(state, key) && key.starts_with("totem.") &&
+        key != "totem.transport" && text_in(*state.first_file, key) == value) {
+      state.keys.emplace(key, key == "totem.ip_dscp" ? std::to_string(dscp_of(value)) : value);
+    }
+  }
+  return state;
+}
+
 InForce without_memory(const InForce& state) {
   return after_loading({.dialect = state.dialect,
                         .reloads_crypto = state.reloads_crypto,
@@ -323,7 +362,7 @@ bool awaits_observation(const InForce& state) {
 Keys last_file(const InForce& state) {
   Keys keys = state.loaded;
   for (const auto& [key, value] : state.keys) {
-    if (has_name(key, refused_by_reloads) || (!state.reloads_crypto && has_name(key, of_crypto))) {
+    if (is_refused_by_reloads(state, key)) {
       keys.emplace(key, value);
     }
   }

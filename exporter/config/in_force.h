@@ -29,6 +29,9 @@ struct InForce {
   bool was_reloaded = false;
   // Keys that have a value from an unseen reload or none at all, and cannot be observed.
   std::set<std::string> unknown{};
+  // For with_lines_put_back:
+  bool may_have_lost_lines = false;  // two reloads or more came before the first keys
+  std::optional<Keys> first_file{};  // the first corosync.conf that the exporter has seen
   bool operator==(const InForce&) const = default;
 };
 
@@ -45,6 +48,9 @@ struct Observed {
 [[nodiscard]] InForce after_loading(InForce state, const Keys& loaded);
 // Only needed after a reload.
 [[nodiscard]] InForce corrected(InForce state, const Observed& observed);
+// `state` with the lines of `file` that cmap may have lost: one reload has deleted their keys, and
+// the reload that brought the lines back could not set them again.
+[[nodiscard]] InForce with_lines_put_back(InForce state, const Keys& file);
 // What an exporter would find that starts now, before it observes.
 [[nodiscard]] InForce without_memory(const InForce& state);
 // Whether a later observation may tell what is unknown.

@@ -76,6 +76,9 @@ std::optional<std::uint64_t> read_reloads(CmapReader& cmap) {
   return cmap.number("runtime.services.cfg.3.rx");
 }
 
+// One reload removes a line, and another one brings it back.
+bool can_lose_lines(std::optional<std::uint64_t> reloads) { return reloads >= 2U; }
+
 // votequorum reads the setting only when corosync starts, but a reload changes the key. If a tie
 // breaker is in force, its kind has a key of its own (atb_type in votequorum.c). A list of nodes
 // has none, nor has a tie breaker that is off until the number of votes is even. So both are
@@ -164,6 +167,13 @@ void ConfigurationReader::look_for(const Keys& file) {
   }
 }
 
+void ConfigurationReader::see_file(const Keys& file) {
+  if (std::exchange(file_, file) != file && known_ &&
+      (!memory_ || !memory_->first_file || can_lose_lines(known_->settings.reloads))) {
+    known_.reset();
+  }
+}
+
 bool ConfigurationReader::is_outdated() {
   try {
     is_outdated_ = cmap_.has_changed() || is_outdated_;
@@ -240,6 +250,7 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
   const Keys loaded = read_keys();
   const auto status = cmap_.text_of_any("config.reload_status");
   const bool is_intact = !status || status == std::to_string(CS_OK);
+  const auto reloads = read_reloads(cmap_);
   const bool was_reloaded = status || corosync2::was_reloaded(cmap_);
 
   Known known;
@@ -266,8 +277,10 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
                                ? *memory_
                                : config::InForce{.dialect = dialect,
                                                  .reloads_crypto = generation_ >= Generation::v3_1,
-                                                 .has_seen_start = !was_reloaded};
+                                                 .has_seen_start = !was_reloaded,
+                                                 .may_have_lost_lines = can_lose_lines(reloads)};
   memory.was_reloaded = was_reloaded;
+  memory.first_file = memory.first_file ? memory.first_file : file_;
   if (is_intact || !memory_) {
     memory = after_loading(std::move(memory), loaded);
   }
@@ -275,8 +288,11 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
   config::InForce unremembered = memory;
   if (was_reloaded) {
     const config::Observed observed = observed_with(observe, options, self);
-    in_force = corrected(memory, observed);
-    unremembered = corrected(without_memory(memory), observed);
+    unremembered = without_memory(memory);
+    unremembered.may_have_lost_lines = can_lose_lines(reloads);
+    unremembered.first_file = file_;
+    in_force = observed_in(memory, observed);
+    unremembered = observed_in(unremembered, observed);
   }
   const auto value = [&](const std::string& key) {
     return value_of(in_force.keys, key, dialect).value_or("");
@@ -295,7 +311,7 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
                     .version = config::number_in(in_force.keys, "totem.config_version"),
                     .crypto = config::crypto_in(in_force.keys, dialect, !in_force.has_seen_start),
                     .last_reload_succeeded = read_last_reload(cmap_),
-                    .reloads = read_reloads(cmap_)};
+                    .reloads = reloads};
   RunningConfiguration running{
       .token_timeout = known.settings.token_timeout,
       .consensus_timeout = known.settings.consensus_timeout,
@@ -327,6 +343,11 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
   return known;
 }
 
+config::InForce ConfigurationReader::observed_in(const config::InForce& memory,
+                                                 const config::Observed& observed) const {
+  return corrected(with_lines_put_back(memory, file_.value_or(Keys{})), observed);
+}
+
 // No key changes when a socket comes or goes.
 bool ConfigurationReader::sees_more(const Observe& observe) const {
   if (!known_ || !known_->in_force || !awaits_observation(*known_->in_force)) {
@@ -335,8 +356,8 @@ bool ConfigurationReader::sees_more(const Observe& observe) const {
   const RunningConfiguration& running = *known_->cluster.running;
   const auto own = config::own_entry(known_->memory->loaded);
   return running.quorum &&
-         corrected(*known_->memory, observed_with(observe, *running.quorum,
-                                                  own ? &running.nodes.at(*own) : nullptr)) !=
+         observed_in(*known_->memory, observed_with(observe, *running.quorum,
+                                                    own ? &running.nodes.at(*own) : nullptr)) !=
              *known_->in_force;
 }
 

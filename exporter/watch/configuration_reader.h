@@ -33,6 +33,9 @@ class ConfigurationReader {
 
   // The keys below nodelist and quorum are not listed. Makes it read those that `file` has, too.
   void look_for(const config::Keys& file);
+  // The keys of corosync.conf, each time that it has been parsed. They stand in for keys that cmap
+  // has lost; see config::with_lines_put_back.
+  void see_file(const config::Keys& file);
 
   // `nodes`: those that need a name, even if they are not configured.
   [[nodiscard]] model::ConfigurationRead cluster(const std::vector<model::NodeId>& nodes,
@@ -80,6 +83,8 @@ class ConfigurationReader {
   [[nodiscard]] Known read(const Observe& observe);
   [[nodiscard]] config::Keys read_keys();
   [[nodiscard]] std::optional<std::uint64_t> runtime(const std::string& key);
+  [[nodiscard]] config::InForce observed_in(const config::InForce& memory,
+                                            const config::Observed& observed) const;
   [[nodiscard]] bool sees_more(const Observe& observe) const;
   void forget_changed();
   void follow_old_reloads();
@@ -89,6 +94,8 @@ class ConfigurationReader {
   std::set<std::string> node_fields_;
   std::set<std::string> other_keys_;
   std::set<std::size_t> positions_;  // that a file has in its node list
+
+  std::optional<config::Keys> file_;
 
   std::optional<Known> known_;
   bool is_outdated_ = false;

@@ -212,6 +212,10 @@ void Readings::read_cmap(const Request& request, const Report& report) {
   if (request.file && (std::exchange(looked_for_, request.file) != request.file || is_new)) {
     configuration.look_for(request.file->parsed.keys);
     configuration.look_for(memory_ ? memory_->keys : config::Keys{});
+    if (const config::Parsed& parsed = request.file->parsed;
+        !parsed.keys.empty() && !parsed.error) {
+      configuration.see_file(parsed.keys);
+    }
   }
   generation_ = configuration.generation();
   const bool may_have_links =
@@ -363,6 +367,10 @@ void Readings::read_statistics(When when, SteadyTime until, const Report& report
   }
   if (groups_.totem) {
     totem.settings = configuration_->settings();
+    if (memory_ && memory_->may_have_lost_lines && !memory_->first_file && looked_for_ &&
+        looked_for_->is_pending) {
+      totem.settings.checksum.reset();  // the file may have lines that cmap has lost
+    }
     if (!totem.settings.crypto && generation_ != Generation::v2 && statistics_) {
       if (const auto encrypts = statistics_->encrypts(now)) {  // a first reading cannot tell
         unconfigured_crypto_ = default_crypto(*encrypts);

@@ -307,6 +307,30 @@ class TwoNodesTest(FileCase):
                        'that is the only change')
         self.wait_for_one_checksum(early, late)
 
+    def test_a_line_that_is_put_back_is_no_change_although_cmap_has_lost_it(self):
+        lines = {'netmtu': 1400, 'ip_version': 'ipv4', 'cluster_name': 'lab'}
+        whole = self.lab.conf(totem=lines)
+        self.lab.restart(whole)
+        self.addCleanup(self.lab.restart, self.lab.conf())
+        early = self.start_connected_exporter(1)
+        checksum = early.page().value(CHECKSUM)
+        self.lab.reload(self.lab.conf(totem=dict.fromkeys(lines)))
+        self.assertIn('totem.netmtu from "1400"', self.finding(early, 'restart_changes'))
+        self.lab.reload(whole)
+        self.assertNotIn('totem.netmtu', self.lab.cmap(1))
+        late = self.start_exporter(1)
+        for exporter in (late, early):
+            exporter.wait_until_ready()
+            self.wait_for_none(exporter)
+            exporter.wait_for(CHECKSUM, checksum, case.READ_SECONDS)
+        self.write(1, self.lab.conf(totem=lines | {'netmtu': 1300}))
+        self.assertIn('totem.netmtu', self.finding(late, 'restart_changes'))
+
+    def test_a_new_line_that_one_reload_has_refused_is_a_change(self):
+        self.lab.restart(self.lab.conf())
+        self.lab.reload(self.lab.conf(totem={'netmtu': 1400}))
+        self.assertIn('totem.netmtu', self.finding(self.start_connected_exporter(1), 'restart_changes'))
+
     def test_a_reload_right_after_the_edit_leaves_no_finding(self):
         self.lab.reload(self.lab.conf())
         exporter = self.start_connected_exporter(1, health.OFTEN)

@@ -4,9 +4,9 @@
 
 - there is no warning, whether an exporter reads the file of the start, another copy, or none;
 - all exporters have one checksum, whenever each started;
-- `may-stop --local` has run corosync's test of the file, and has no doubt that the node comes back.
+- `may-stop --local` has tested and compared the file, and has no doubt that the node comes back.
 
-One kind of step makes a mistake, and follows the advice of the finding.
+Some steps make a mistake, and do what its finding advises. After them, too, all nodes run.
 
 COROSYNC_EXPORTER_WALK=SEED:STEPS[:STYLE] spreads that many steps over all styles, or takes them all from one.
 Without it, the first styles get a few steps each."""
@@ -57,13 +57,14 @@ class WalkTest(case.ClusterCase):
             self.addCleanup(stranger.kill)
         self.device = qdevice.Qdevice(self.lab, self.work)
         self.addCleanup(self.device.stop)
-        self.admin = administrator.Administrator(self.lab, self.device, self)
+        self.admin = administrator.Administrator(self.lab, self.device, self, self.work)
         self.exporters = {}
         self.tests_of_the_file = self.home / 'tested'
         spy = self.home / 'corosync'
         spy.write_text(f'#!/bin/sh\n{shutil.which("corosync")} "$@" || exit\n'
                        f'[ "$1" != -t ] || touch {self.tests_of_the_file}\n')
         spy.chmod(0o755)
+        (self.home / 'corosync-exporter').symlink_to(exporter.program().resolve())
 
     def start_exporter_on(self, node):
         if node in self.exporters:
@@ -73,14 +74,19 @@ class WalkTest(case.ClusterCase):
     def watching(self):
         return [self.exporters[node] for node in self.admin.conf.nodes]
 
-    def advice(self, option):
+    def advice(self, words):
+        """Waits for a warning with these words, and returns {check: advice}."""
         def of(watcher):
-            return next((finding['advice'] for finding in warnings(watcher) if option in finding['message']), None)
-        said = {wait_until(lambda: of(watcher), case.READ_SECONDS, f'node {watcher.node} finds the new {option}')
-                for watcher in self.watching()}
-        self.assert_one_checksum([self.once(1)] + [watcher.fresh_page() for watcher in self.watching()], is_known=False)
-        self.assertEqual(len(said), 1, said)
-        return said.pop()
+            found = warnings(watcher)
+            return any(words in finding['message'] for finding in found) and {
+                finding['check']: finding['advice'] for finding in found}
+        said = [wait_until(lambda: of(watcher), case.READ_SECONDS, f'node {watcher.node} finds "{words}"')
+                for watcher in self.watching()]
+        # A new exporter may take a new line for one that cmap has lost; see docs/checks.md.
+        late = [] if words == 'netmtu' or self.admin.has_lost_lines else [self.once(1)]
+        self.assert_one_checksum(late + [watcher.fresh_page() for watcher in self.watching()], is_known=False)
+        self.assertEqual(said, said[:1] * len(said))
+        return said[0]
 
     def once(self, node, *flags):
         def page():
@@ -99,7 +105,9 @@ class WalkTest(case.ClusterCase):
         node = chance.choice(conf.nodes)
         copy = self.home / 'copy.conf'
         copy.write_text(conf.text())
-        flags = chance.choice(([], [f'--corosync.config-file={copy}'], ['--corosync.config-file=']))
+        # Only the file shows a line that cmap has lost.
+        flags = chance.choice([[], [f'--corosync.config-file={copy}']]
+                              + [['--corosync.config-file=']] * (not self.admin.has_lost_lines))
         # docs/checks.md names what an exporter cannot observe if it starts after a reload.
         is_known = conf.totem.get('link_mode') != 'active' and conf.interfaces.get(0, {}).get('ttl') != 2
 
@@ -112,6 +120,7 @@ class WalkTest(case.ClusterCase):
             self.assertEqual([labels for labels in late.series('corosync_config_finding')
                               if ('severity', 'warning') in labels], [], f'--once {flags} on node {node}')
             self.assert_one_checksum(pages + [late], is_known)
+            self.assertEqual({page.value('corosync_members') for page in pages}, {len(conf.nodes)})
             return True
         for watcher in self.watching():
             watcher.wait_until_ready()

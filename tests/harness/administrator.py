@@ -2,11 +2,12 @@
 """An administrator's ordinary work on a lab. Each step does it to the end, or returns False if it does not fit."""
 
 import copy
+import re
 import subprocess
 
 import lab
 import qdevice
-from configurations import host_name, ipv4, ipv6
+from configurations import host_name, ipv4, ipv6, ipv6_name
 from waiting import wait_until
 
 NODES = (1, 2, 3, 4)
@@ -21,6 +22,7 @@ def prepare(cluster, work):
     hosts = work / 'hosts'
     hosts.write_text('127.0.0.1 localhost\n' + ''.join(
         f'{ipv4(node, link)} {host_name(node, link)}{"" if link else f" node{node}"}\n'
+        f'{ipv6(node, link)} {ipv6_name(node, link)}\n'
         for node in NODES for link in LINKS))
     strangers = []
     for node in NODES:
@@ -33,20 +35,28 @@ def prepare(cluster, work):
     return strangers
 
 
+def _assert_it_only_corrects(advice):
+    assert not re.search('(?i)reload|restart', ' '.join(advice.values())), advice
+
+
 class Administrator:
     """`watcher` has start_exporter_on(node), and advice(): what the exporters say to do about the present file."""
 
-    def __init__(self, cluster, device, watcher):
+    def __init__(self, cluster, device, watcher, work):
         self.lab = cluster
         self.device = device
         self.watcher = watcher
+        self.hosts = work / 'hosts'
         self.conf = None
         self.random = None
+        self.has_lost_lines = False  # cmap may lack a line of the file
 
     def steps(self):
         return (self.add_node, self.remove_node, self.add_link, self.remove_link, self.change_votes,
                 self.add_or_remove_device, self.change_timeout, self.write_a_default, self.remove_a_dead_line,
-                self.reload, self.restart_node, self.restart_exporter, self.change_what_needs_a_restart)
+                self.reload, self.restart_node, self.restart_exporter, self.change_what_needs_a_restart,
+                self.forget_the_reload, self.spoil_the_file, self.change_the_transport, self.give_a_name_ipv6,
+                self.remove_a_line_and_put_it_back)
 
     # --- steps ---
 
@@ -155,16 +165,19 @@ class Administrator:
     def restart_exporter(self):
         self.watcher.start_exporter_on(self.random.choice(self.conf.nodes))
 
+    # --- steps that lead to a finding, and do what it advises ---
+
     def change_what_needs_a_restart(self):
-        """Follows one of the two ways of the advice."""
         if len(self.conf.nodes) == 1:  # then knet takes a new port
             return False
         before = copy.deepcopy(self.conf)
         conf = self.conf
-        option = self.random.choice(['cluster_name', 'wait_for_all', 'mcastport']
+        option = self.random.choice(['cluster_name', 'wait_for_all', 'mcastport', 'netmtu']
                                     + ['last_man_standing'] * (not conf.has_device))
         if option == 'cluster_name':
             conf.totem[option] = conf.totem.get(option, 'lab') + 's'
+        elif option == 'netmtu':
+            conf.totem[option] = min(conf.totem.get(option, 1500), 1500) - 8
         elif option == 'mcastport':
             interface = conf.interfaces.setdefault(conf.links[0], {})
             interface[option] = interface.get(option, 5500) + 100
@@ -175,19 +188,90 @@ class Administrator:
         self._write()
         if self.random.random() < 0.7 and not self._has_only_members():
             self._reload()
-        advice = self.watcher.advice(option)
-        assert 'Undo the change and reload, or restart the whole cluster' in advice, advice
-        if self.random.random() < 0.5:
+        self._follow_the_advice(option, before)
+
+    def forget_the_reload(self):
+        if self._has_only_members():
+            return False
+        before = copy.deepcopy(self.conf)
+        self.conf.totem['window_size'] = self.conf.totem.get('window_size', 50) + 1
+        self._write()
+        self._follow_the_advice('window_size', before)
+
+    def spoil_the_file(self):
+        before = copy.deepcopy(self.conf)
+        mistakes = {'closing brace': 'logging {\n', 'quorum.provider': 'quorum {\nprovider: votequorum\n}\n',
+                    'two_node and a quorum device': 'quorum {\ntwo_node: 1\ndevice {\nmodel: net\n}\n}\n'}
+        if not lab.IS_COROSYNC_2:
+            mistakes['system.priority'] = 'system {\npriority: high\n}\n'
+        words = self.random.choice(sorted(mistakes))
+        self.conf.appendix = mistakes[words]
+        self._write()
+        self._follow_the_advice(words, before)
+
+    def change_the_transport(self):
+        """To knet with a cipher, perhaps before there is a key; or to udpu, which allows no cipher."""
+        if lab.IS_COROSYNC_2:
+            return False
+        before = copy.deepcopy(self.conf)
+        self.conf.totem |= {'transport': 'udpu' if before.transport == 'knet' else 'knet',
+                            'crypto_cipher': 'aes256', 'crypto_hash': 'sha256'}
+        lacks_key = before.transport != 'knet' and self.random.random() < 0.5
+        keyless = [self.lab.etc(self.random.choice(before.nodes))] * lacks_key
+        for etc in keyless:
+            (etc / 'authkey').rename(etc / 'no-key')
+        self._write()
+        self._follow_the_advice('totem.transport', before)
+        for etc in keyless:
+            (etc / 'no-key').rename(etc / 'authkey')
+
+    def give_a_name_ipv6(self):
+        conf = self.conf
+        if (lab.IS_COROSYNC_2 or conf.address is not host_name or len(conf.nodes) == 1
+                or conf.totem.get('ip_version', 'ipv6-4') != 'ipv6-4'):
+            return False
+        hosts, node, link = self.hosts.read_text(), self.random.choice(conf.nodes), conf.links[0]
+        self.hosts.write_text(f'{hosts}{ipv6(node, link)} {host_name(node, link)}\n')
+        advice = self.watcher.advice('mixes IPv4 and IPv6')
+        _assert_it_only_corrects(advice)
+        assert 'Correct the addresses of that name' in advice['will_not_start'], advice
+        self.hosts.write_text(hosts)
+
+    def remove_a_line_and_put_it_back(self):
+        """An exporter may miss the mistake, so this waits for no finding."""
+        if self._has_only_members():
+            return False
+        lines = ['cluster_name'] + [name for name in ('netmtu', 'ip_version', 'transport') if name in self.conf.totem]
+        before = copy.deepcopy(self.conf)
+        self.conf.totem[self.random.choice(lines)] = None
+        self._write()
+        self.lab.run(1, 'corosync-cfgtool', '-R')  # corosync may reject that file
+        self.conf, self.has_lost_lines = before, True
+        self.reload()
+
+    def _follow_the_advice(self, words, before):
+        """`words` are a part of the finding, and `before` is the file without the change."""
+        advice = self.watcher.advice(words)
+        if 'will_not_start' in advice:
+            _assert_it_only_corrects(advice)
             self.conf = before
-            self.reload()
-        else:
-            self.start_cluster(conf)
+            return self._write()
+        advice = advice['restart_changes']
+        assert advice.startswith('Undo the change and reload, or apply it.'), advice
+        if self.random.random() < 0.6:
+            if 'reload it with corosync-cfgtool -R' in advice:
+                return self.reload()  # the finding of these steps does not stay
+            assert re.search('corosync -t, as root on every node. Only if it passes.* restart the whole', advice), advice
+            if all(self.lab.run(node, 'corosync', '-t') is not None for node in self.conf.nodes):
+                return self.start_cluster(self.conf)
+        self.conf = before
+        self.reload()
 
     # --- their parts ---
 
     def start_cluster(self, conf):
         self.stop_cluster()
-        self.conf = conf
+        self.conf, self.has_lost_lines = conf, False
         self._write()
         for node in conf.nodes:
             self.lab.start(node)

@@ -25,6 +25,10 @@ def host_name(node, link):
     return f'node{node}-link{link}'
 
 
+def ipv6_name(node, link):
+    return f'node{node}-ipv6-link{link}'
+
+
 @dataclasses.dataclass
 class Configuration:
     totem: dict
@@ -35,6 +39,7 @@ class Configuration:
     commented: tuple = ()  # nodes whose entries are left as an empty `node { }`
     votes: dict = dataclasses.field(**FIELDS)
     quorum: dict = dataclasses.field(**FIELDS)
+    appendix: str = ''  # text after all sections
     has_device: bool = False
     has_ids: bool = True
     has_members: bool = False  # the deprecated sections `member`
@@ -65,7 +70,7 @@ class Configuration:
             sections.append(_section('nodelist', ''.join(map(self._entry, sorted(self.nodes + self.commented)))))
         if not IS_COROSYNC_2:
             sections.append(_section('system', _lines({'sched_rr': 'no', 'priority': -5})))
-        return ''.join(sections)
+        return ''.join(sections) + self.appendix
 
     def _interface(self, link):
         if link not in self.interfaces:
@@ -113,6 +118,7 @@ def _of_corosync_3():
         'multicast with its own group': Configuration(
             udp, interfaces={0: {'bindnetaddr': '10.77.0.0', 'mcastaddr': '239.1.2.3', 'mcastport': 5410, 'ttl': 2}}),
         'multicast, IPv6': Configuration(udp | {'ip_version': 'ipv6-4'}, ipv6),
+        'multicast, IPv6 with names': Configuration(udp | {'ip_version': 'ipv6-4'}, ipv6_name),
         'broadcast': Configuration(udp, interfaces={0: {'broadcast': 'yes'}}),
     }
 

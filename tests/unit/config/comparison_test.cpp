@@ -153,6 +153,16 @@ TEST(ComparisonTest, WhatCorosync2WritesItselfIsNoDifference) {
             "");
 }
 
+TEST(ComparisonTest, TheDefaultGroupMayBeOfEitherFamily) {
+  const auto with_group = [](const char* group) {
+    return started({{"totem.transport", "udp"}, {"totem.interface.0.mcastaddr", group}});
+  };
+  const Keys next{{"totem.transport", "udp"}};
+  EXPECT_EQ(changes(with_group("ff15::2d4"), next), "");
+  EXPECT_EQ(changes(with_group("239.192.2.214"), next), "");
+  EXPECT_EQ(changes(with_group("ff15::1"), next), "totem.interface.0.mcastaddr: ff15::1 > -!;");
+}
+
 TEST(InForceTest, AReloadAppliesOnlyWhatItCan) {
   const Keys next{{"totem.token", "5000"}, {"totem.link_mode", "rr"}, {"totem.cluster_name", ""}};
   EXPECT_EQ(changes(after_loading(started(), with(next)), next),
@@ -200,6 +210,26 @@ TEST(InForceTest, WhatOnlyTheMemoryKnowsIsAFindingButGivesNoChecksum) {
   EXPECT_EQ(changes(early, {}), "totem.netmtu: 1200 > 65536!;");
   EXPECT_EQ(checksum_with(early, {}), std::nullopt);
   EXPECT_EQ(checksum_with(reloaded(early, before), {}), checksum_of(with(before), Dialect::v3));
+}
+
+TEST(InForceTest, ALineThatCmapMayHaveLostCountsAsInForceUntilItChanges) {
+  for (const Keys& line : {Keys{{"totem.netmtu", "1400"}}, Keys{{"totem.ip_version", "ipv4"}},
+                           Keys{{"totem.ip_dscp", "34"}}, Keys{{"totem.secauth", "on"}}}) {
+    InForce late = after_loading({.may_have_lost_lines = true, .first_file = with(line)}, with({}));
+    const InForce now = with_lines_put_back(late, with(line));
+    EXPECT_EQ(changes(now, line), "");
+    EXPECT_EQ(checksum_of(now.keys, Dialect::v3), checksum_of(with(line), Dialect::v3));
+    EXPECT_EQ(changes(with_lines_put_back(late, with({})), {}), "") << "it may have been new";
+    late.first_file = with({});
+    EXPECT_NE(changes(with_lines_put_back(late, with(line)), line), "");
+  }
+}
+
+TEST(InForceTest, ButNotATransportNorALineThatCmapHasWithAnotherValue) {
+  const Keys next{{"totem.transport", "udpu"}, {"totem.cluster_name", "new"}};
+  const InForce late =
+      after_loading({.may_have_lost_lines = true, .first_file = with(next)}, with({}));
+  EXPECT_EQ(with_lines_put_back(late, with(next)).keys, with({}));
 }
 
 TEST(InForceTest, APortIsUnknownOnlyUntilItCanBeObserved) {
