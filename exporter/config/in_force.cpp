@@ -167,7 +167,8 @@ void correct_group(InForce& state, const std::string& prefix,
 }
 
 // Finds the port of a link among the bound ones. The kernel does not say which program has a
-// socket. So this takes the remembered, the loaded or the default port, whichever is bound first.
+// socket. So this takes the remembered, the loaded or the default port, the first one that is
+// bound.
 void correct_port(InForce& state, int link, const std::string& address,
                   const std::vector<kernel::UdpSocket>& bound) {
   const std::string prefix = link_prefix(link);
@@ -331,8 +332,9 @@ InForce corrected(InForce state, const Observed& observed) {
   return state;
 }
 
-// Nothing tells such a line from a new one that no reload has applied. So it counts as lost only
-// while it stays as the exporter has first seen it. Transport and provider can be observed instead.
+// A line that cmap has lost looks like a new line that no reload could apply. So a line counts as
+// lost only if it was there when the exporter first saw the file. The transport and the provider
+// are left out, because `corrected` observes them.
 InForce with_lines_put_back(InForce state, const Keys& file) {
   if (!state.may_have_lost_lines || !state.first_file) {
     return state;

@@ -61,8 +61,10 @@ model::NextStart next_start_of(const File& file, const InForce* in_force, const 
     next.not_compared = "corosync has started with it, but its syntax is unknown to the exporter";
   }
   next.unresolved = unresolved_in(file);
-  next.error = name_error_in(file);
-  if (!next.error && next.not_compared.empty() && !has_started) {
+  // A name may have got another address since corosync accepted the file.
+  if (auto error = address_error_in(file); error && (error->is_of_a_name || !has_started)) {
+    next.error = std::move(error);
+  } else if (next.not_compared.empty() && !has_started) {
     next.error = start_error_in(file, loaded);
   }
   if (in_force == nullptr) {

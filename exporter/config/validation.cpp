@@ -62,6 +62,10 @@ std::string shown(const std::string& host) {
   return shortened(host, longest_host_name);
 }
 
+std::string with_address(const std::string& host, const std::string& address) {
+  return is_host_name(host) ? shown(host) + " has " + address : address;
+}
+
 // Keeps the first error.
 class Validation {
  public:
@@ -79,7 +83,7 @@ class Validation {
     if (is_v3_) {
       check_links();
       check_nodes();
-      check_addresses();
+      check_ids();
       check_priority();
     }
     return std::move(error_);
@@ -205,17 +209,10 @@ class Validation {
     }
   }
 
-  // name_error_in has the same rules for names.
-  void check_addresses() {
-    std::map<int, bool> has_ipv6;  // by link
-    for (const auto& [key, position, link, host] : addresses_in(keys_)) {
-      const auto address = address_of(file_, host);
-      require(address.has_value(), key, "has no address that totem.ip_version allows");
-      const bool is_6 = address && is_ipv6(*address);
-      require(has_ipv6.try_emplace(link, is_6).first->second == is_6, key,
-              "mixes IPv4 and IPv6 on its link");
-      require(!is_knet() || number_in(keys_, node_prefix(position) + "nodeid") > 0U, key,
-              "is of a node without nodeid");
+  void check_ids() {
+    for (const Address& address : addresses_in(keys_)) {
+      require(!is_knet() || number_in(keys_, node_prefix(address.position) + "nodeid") > 0U,
+              address.key, "is of a node without nodeid");
     }
   }
 
@@ -264,28 +261,28 @@ std::string unresolved_in(const File& file) {
   return {};
 }
 
-std::optional<model::FileError> name_error_in(const File& file) {
+std::optional<model::FileError> address_error_in(const File& file) {
   if (file.dialect == Dialect::v2) {
     return std::nullopt;
   }
   std::map<int, std::pair<std::string, std::string>> firsts;  // host and address, by link
   for (const Address& one : addresses_in(file.parsed.keys)) {
-    const auto error = [&](std::string reason) {
-      return model::FileError{line_of(file.parsed, one.key), std::move(reason), true};
+    const auto error = [&](std::string reason, bool is_of_a_name) {
+      return model::FileError{line_of(file.parsed, one.key), std::move(reason), is_of_a_name};
     };
     if (is_unresolved(file, one.host)) {
-      const int family = family_in(file);
-      return error(fmt::format("the name {} does not resolve{}", shown(one.host),
-                               family == AF_UNSPEC ? "" : " with this totem.ip_version"));
+      const char* const how = family_in(file) == AF_UNSPEC ? "" : " with this totem.ip_version";
+      return error(fmt::format("the name {} does not resolve{}", shown(one.host), how), true);
     }
     const auto address = address_of(file, one.host);
     if (!address) {
-      continue;
+      return error(one.key + " has no address that totem.ip_version allows", false);
     }
     const auto& [host, first] = firsts.try_emplace(one.link, one.host, *address).first->second;
-    if (is_ipv6(first) != is_ipv6(*address) && (is_host_name(host) || is_host_name(one.host))) {
-      return error(fmt::format("link {} mixes IPv4 and IPv6: {} has {}, and {} has {}", one.link,
-                               shown(host), first, shown(one.host), *address));
+    if (is_ipv6(first) != is_ipv6(*address)) {
+      return error(fmt::format("link {} mixes IPv4 and IPv6: {}, and {}", one.link,
+                               with_address(host, first), with_address(one.host, *address)),
+                   is_host_name(host) || is_host_name(one.host));
     }
   }
   return std::nullopt;

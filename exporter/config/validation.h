@@ -15,9 +15,8 @@ namespace corosync_exporter::config {
 
 // Of corosync's parser. After such an error, the keys of the file mean nothing.
 [[nodiscard]] std::optional<model::FileError> parse_error_in(const File& file, const Keys& loaded);
-// Of the addresses that the names have now. Even the file of the start can get such an error.
-// Corosync 2 has none: it starts without the address.
-[[nodiscard]] std::optional<model::FileError> name_error_in(const File& file);
+// Of the addresses of the node list. Corosync 2 has none: it starts without the address.
+[[nodiscard]] std::optional<model::FileError> address_error_in(const File& file);
 // The first name that has no address. Empty if there is none.
 [[nodiscard]] std::string unresolved_in(const File& file);
 // Of the other checks that follow the parser.

@@ -168,8 +168,7 @@ void ConfigurationReader::look_for(const Keys& file) {
 }
 
 void ConfigurationReader::see_file(const Keys& file) {
-  if (std::exchange(file_, file) != file && known_ &&
-      (!memory_ || !memory_->first_file || can_lose_lines(known_->settings.reloads))) {
+  if (std::exchange(file_, file) != file && known_ && can_lose_lines(known_->settings.reloads)) {
     known_.reset();
   }
 }

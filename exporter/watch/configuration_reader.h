@@ -93,9 +93,8 @@ class ConfigurationReader {
   Generation generation_;
   std::set<std::string> node_fields_;
   std::set<std::string> other_keys_;
-  std::set<std::size_t> positions_;  // that a file has in its node list
-
-  std::optional<config::Keys> file_;
+  std::set<std::size_t> positions_;   // that a file has in its node list
+  std::optional<config::Keys> file_;  // of the last see_file()
 
   std::optional<Known> known_;
   bool is_outdated_ = false;

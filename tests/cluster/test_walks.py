@@ -85,8 +85,10 @@ class WalkTest(case.ClusterCase):
         # A new exporter may take a new line for one that cmap has lost; see docs/checks.md.
         late = [] if words == 'netmtu' or self.admin.has_lost_lines else [self.once(1)]
         self.assert_one_checksum(late + [watcher.fresh_page() for watcher in self.watching()], is_known=False)
-        self.assertEqual(said, said[:1] * len(said))
-        return said[0]
+        # Without knet, only a node itself may know that its name had another address.
+        pairs = {pair for advice in said for pair in advice.items()}
+        self.assertEqual(len(dict(pairs)), len(pairs), said)
+        return dict(pairs)
 
     def once(self, node, *flags):
         def page():

@@ -64,8 +64,7 @@ TEST_F(NextStartTest, ButItsNamesCountAndWhatAToolHasSet) {
   same.hosts["beta"] = {"10.0.0.9"};
   EXPECT_THAT(found(same), HasSubstr(R"*(to "beta (10.0.0.9)")*"));
   same.hosts["beta"] = {"10.0.0.2", "fd00::2"};
-  EXPECT_THAT(found(same),
-              HasSubstr("link 0 mixes IPv4 and IPv6: 10.0.0.1 has 10.0.0.1, and beta has fd00::2"));
+  EXPECT_THAT(found(same), HasSubstr("link 0 mixes IPv4 and IPv6: 10.0.0.1, and beta has fd00::2"));
   same.hosts["beta"] = {};
   EXPECT_EQ(found(same), "the name beta does not resolve");
   start(text("token: 5000"));
