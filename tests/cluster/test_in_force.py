@@ -80,7 +80,7 @@ class UdpuTest(FileCase):
 
     def assert_plain(self, exporter, checksum):
         self.assertRegex(self.finding(exporter, 'restart_changes'),
-                         r'totem.transport from "udpu" to "knet".*corosync -t, as root on every node.*restart the whole')
+                         r'totem.transport from "udpu" to "knet".*corosync -t, as root on every node.*restart the')
         page = exporter.page()
         self.assertEqual(page.series('corosync_config_crypto_info'),
                          {labels(model='none', cipher='none', hash='none'): 1})

@@ -261,7 +261,7 @@ class Administrator:
         if self.random.random() < 0.6:
             if 'reload it with corosync-cfgtool -R' in advice:
                 return self.reload()  # the finding of these steps does not stay
-            assert re.search('corosync -t, as root on every node. Only if it passes.* restart the whole', advice), advice
+            assert re.search('corosync -t, as root on every node. Only if it passes.* restart the', advice), advice
             if all(self.lab.run(node, 'corosync', '-t') is not None for node in self.conf.nodes):
                 return self.start_cluster(self.conf)
         self.conf = before

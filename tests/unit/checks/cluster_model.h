@@ -109,7 +109,12 @@ inline std::optional<Daemon> start(const File& file) {
 // The cluster was complete before.
 inline Daemon reload(Daemon daemon, const File& file) {
   daemon.last_man_standing = daemon.last_man_standing && !daemon.has_weights(daemon.all());
+  const std::uint32_t tracked = daemon.tracking ? daemon.expected_votes : 0;
+  const bool has_other_votes = daemon.votes != file.votes;
   read_votes(daemon, file);
+  if (has_other_votes) {  // tracking keeps the highest number
+    daemon.expected_votes = std::max(daemon.expected_votes, tracked);
+  }
   if (daemon.two_node || daemon.last_man_standing || daemon.auto_tie_breaker ||
       daemon.allow_downscale) {
     daemon.algorithm.clear();  // qdevice_can_operate
