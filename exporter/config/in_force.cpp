@@ -96,10 +96,10 @@ long dscp_of(const std::string& text) {
 // Whether the key, an mcastaddr, may stand for this group. Its default has the family of the node's
 // address, which a name does not show. So both defaults count; a new family shows in the addresses.
 bool may_be_group(const Keys& keys, string_view key, const std::string& group) {
+  const auto is_it = [&](const std::string& one) { return model::is_equal_host(one, group); };
   const auto written = text_in(keys, key);
-  return std::ranges::any_of(
-      written ? std::vector{*written} : default_groups(keys, link_of(key).value_or(0)),
-      [&](const std::string& one) { return model::is_equal_host(one, group); });
+  return written ? is_it(*written)
+                 : std::ranges::any_of(default_groups(keys, link_of(key).value_or(0)), is_it);
 }
 
 // Gives the key this value. If that is its default, the key is left out, as most files do.

@@ -359,7 +359,7 @@ void Readings::read_statistics(When when, SteadyTime until, const Report& report
   const SteadyTime now = when.now;
   Totem totem{.records_pauses = false};
   if (StatisticsReader::can_read(generation_)) {
-    totem = groups_.totem ? statistics().totem(when) : statistics().ring_counters();
+    totem = groups_.totem ? statistics().totem(when) : statistics().ring_counters(when);
   }
   cleared_.carry_on(totem);
   if (const auto activity = activity_of(totem)) {

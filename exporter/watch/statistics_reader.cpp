@@ -145,18 +145,28 @@ std::optional<std::uint64_t> StatisticsReader::totem_counter(std::string_view ke
 // Corosync 2 writes its counters every 1.5 s.
 milliseconds StatisticsReader::lag() const { return generation_ == Generation::v2 ? 2s : 0s; }
 
-Totem StatisticsReader::ring_counters() {
-  Totem totem{.lag = lag()};
-  put(totem.entered, TotemPhase::operational, totem_counter("operational_entered"));  // first
-  put(totem.transmitted, TotemMessage::join, totem_counter("memb_join_tx"));
-  look_for_clearing(totem_counter("orf_token_rx"));
-  put(totem.received, TotemMessage::token, tokens_);
-  totem.network_fault = totem_counter("firewall_enabled_or_nic_failure").value_or(0) != 0;
-  put(totem.transmitted, TotemMessage::merge_detect, totem_counter("memb_merge_detect_tx"));
-  put(totem.received, TotemMessage::merge_detect, totem_counter("memb_merge_detect_rx"));
-  put(totem.token_losses, TotemPhase::recovery, totem_counter("recovery_token_lost"));
-  put(totem.entered, TotemPhase::recovery, totem_counter("recovery_entered"));  // last; see pace.h
+Totem StatisticsReader::ring_counters(When when) {
+  counters_.refresh([this](std::string_view key) { return totem_counter(key); }, when,
+                    TotemCounters::Scope::of_the_ring);
+  Totem totem;
+  put_ring_counters(totem);
   return totem;
+}
+
+void StatisticsReader::put_ring_counters(Totem& totem) {
+  look_for_clearing(counters_.at("orf_token_rx"));
+  totem.lag = lag();
+  if (const auto fault = counters_.at("firewall_enabled_or_nic_failure")) {
+    totem.network_fault = *fault != 0;
+  }
+  for (const auto& [message, name] : messages) {
+    put(totem.transmitted, message, counters_.at(std::string{name} + "_tx"));
+    put(totem.received, message, counters_.at(std::string{name} + "_rx"));
+  }
+  for (const auto& [phase, name] : phases) {
+    put(totem.entered, phase, counters_.at(std::string{name} + "_entered"));
+    put(totem.token_losses, phase, counters_.at(std::string{name} + "_token_lost"));
+  }
 }
 
 Totem StatisticsReader::totem(When when) {
@@ -168,7 +178,6 @@ Totem StatisticsReader::totem(When when) {
                                                   : totem_counter(key);
       },
       when);
-  look_for_clearing(counters_.at("orf_token_rx"));
   const auto duration = [this](std::string_view key) {
     const auto count = counters_.at(key);
     return count ? std::optional{milliseconds{*count}} : std::nullopt;
@@ -183,23 +192,12 @@ Totem StatisticsReader::totem(When when) {
               .ipc_connections = counters_.at("active"),
               .ipc_closed = counters_.at("closed")};
   totem.records_pauses = records_pauses();
-  totem.lag = lag();
   if (is_v2 && !totem.retransmits) {  // in its first 1.5 s, it has only these keys, all set to 0
     totem.token_interval.reset();
     totem.token_hold.reset();
     totem.backlog_messages.reset();
   }
-  if (const auto fault = counters_.at("firewall_enabled_or_nic_failure")) {
-    totem.network_fault = *fault != 0;
-  }
-  for (const auto& [message, name] : messages) {
-    put(totem.transmitted, message, counters_.at(std::string{name} + "_tx"));
-    put(totem.received, message, counters_.at(std::string{name} + "_rx"));
-  }
-  for (const auto& [phase, name] : phases) {
-    put(totem.entered, phase, counters_.at(std::string{name} + "_entered"));
-    put(totem.token_losses, phase, counters_.at(std::string{name} + "_token_lost"));
-  }
+  put_ring_counters(totem);
   return totem;
 }
 

@@ -60,7 +60,7 @@ class StatisticsReader {
     return clients.read(cmap_, now);
   }
   // Only the values that model::activity_of needs.
-  [[nodiscard]] model::Totem ring_counters();
+  [[nodiscard]] model::Totem ring_counters(When when);
 
   // Whether knet encrypts its traffic, judged by its count of encrypted packets up to `now`. Empty
   // until readings show it: a change of the count, or none for two seconds. REQUIRES: corosync 3.
@@ -72,6 +72,7 @@ class StatisticsReader {
 
  private:
   [[nodiscard]] std::optional<model::LinkStatistics> link(model::LinkId id, When when);
+  void put_ring_counters(model::Totem& totem);
   void look_for_clearing(std::optional<std::uint64_t> tokens);
   [[nodiscard]] const std::vector<model::SchedulingPause>& pauses();
   [[nodiscard]] bool records_pauses();

@@ -7,8 +7,16 @@
 #include "model/settlement.h"
 
 namespace corosync_exporter::watch {
+namespace {
 
-void TotemCounters::refresh(const Read& read, When when) {
+// Beside those with Pace::first.
+bool is_of_the_ring(std::string_view key) {
+  return key == "firewall_enabled_or_nic_failure" || key.starts_with("recovery_");
+}
+
+}  // namespace
+
+void TotemCounters::refresh(const Read& read, When when, Scope scope) {
   const SteadyTime now = when.now;
   // If a call fails, the next reading is a whole one.
   const bool was_forming = std::exchange(may_be_forming_, true);
@@ -23,13 +31,17 @@ void TotemCounters::refresh(const Read& read, When when) {
   const bool is_slow_due = is_whole || now - slow_read_ >= slow_after_;
   bool has_moved = false;
   for (const auto& [key, pace] : totem_paces) {
+    if (scope == Scope::of_the_ring && !is_of_the_ring(key)) {
+      continue;
+    }
     if (pace == Pace::while_forming && is_whole) {
       has_moved = update(key, read) || has_moved;
     } else if (when.is_due(pace, is_slow_due)) {
       update(key, read);
     }
   }
-  if (!is_slow_due && has_open_recovery()) {  // these two show soon whether it is over
+  const bool has_merge_detects = is_slow_due && scope == Scope::all;
+  if (!has_merge_detects && has_open_recovery()) {  // they show soon whether it is over
     update("memb_merge_detect_tx", read);
     update("memb_merge_detect_rx", read);
   }

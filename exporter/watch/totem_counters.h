@@ -26,10 +26,13 @@ class TotemCounters {
 
   explicit TotemCounters(Duration slow_after = {}) : slow_after_{slow_after} {}
 
-  void refresh(const Read& read, When when);
-  // REQUIRES: refresh() has returned, and reads this key.
+  enum class Scope { all, of_the_ring };  // the latter: only what model::activity_of needs
+
+  void refresh(const Read& read, When when, Scope scope = Scope::all);
+  // Empty if corosync lacks the key, or if it was never read.
   [[nodiscard]] std::optional<std::uint64_t> at(std::string_view key) const {
-    return values_.at(key);
+    const auto found = values_.find(key);
+    return found != values_.end() ? found->second : std::nullopt;
   }
 
  private:

@@ -150,7 +150,7 @@ class TotemCountersTest : public ::testing::Test {
           ++calls;
           return keys[std::string{key}];
         },
-        {now, is_in_trouble});
+        {now, is_in_trouble}, scope);
   }
   // Raises these counters, and expects that the next reading has all values.
   void expect_after(std::initializer_list<const char*> raised) {
@@ -167,6 +167,7 @@ class TotemCountersTest : public ::testing::Test {
   SteadyTime now{};
   bool is_in_trouble = false;
   bool has_token = true;
+  TotemCounters::Scope scope = TotemCounters::Scope::all;
   std::string failing;
   int calls = 0;
   TotemCounters counters;
@@ -176,6 +177,13 @@ TEST_F(TotemCountersTest, CalmCostsTwoThirdsOfTheCalls) {
   expect_after({"orf_token_rx", "memb_merge_detect_rx", "rx_msg_dropped"});
   EXPECT_EQ(calls, 20);
   EXPECT_EQ(keys.size(), 29);
+}
+
+TEST_F(TotemCountersTest, TheProofThatACalmRingWorksCostsFourCalls) {
+  scope = TotemCounters::Scope::of_the_ring;
+  refresh();
+  EXPECT_EQ(calls, 4);
+  expect_after({"memb_join_tx", "recovery_entered", "memb_merge_detect_tx"});
 }
 
 TEST_F(TotemCountersTest, WithTheSlowPaceNoCounterIsOlderThanThreePolls) {
