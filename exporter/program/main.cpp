@@ -293,6 +293,14 @@ int print_once(const Options& options, const Logger& log) {
   });
 }
 
+// deploy/may-stop reads these words.
+std::string words_on_the_file(const model::NextStart& next) {
+  if (!next.not_compared.empty()) {
+    return "; " + model::not_compared_in_words(next.file, next.not_compared);
+  }
+  return next.file == model::usual_corosync_conf ? "" : "; its file is " + next.file;
+}
+
 // An error of its own must not look like an answer (exit_must_not).
 int print_may_stop(const Options& options, const Logger& log) try {
   return look_once(options, log, [&](const model::ClusterState& state, SteadyTime now) {
@@ -306,9 +314,8 @@ int print_may_stop(const Options& options, const Logger& log) try {
       for (const std::string& note : status::in_words(concerns)) {
         notes += "; note: " + note;
       }
-      if (const auto& next = concerns.next_start;
-          next && !next->not_compared.empty() && !next->is_pending) {
-        notes += "; " + model::not_compared_in_words(next->file, next->not_compared);
+      if (const auto& next = concerns.next_start; next && !next->is_pending) {
+        notes += words_on_the_file(*next);
       }
     } catch (const model::NoSuchMember& error) {
       complain(UsageError{std::string{"--may-stop: "} + error.what()});

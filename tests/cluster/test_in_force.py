@@ -15,12 +15,14 @@ import exporter as program
 import health
 import lab
 from exposition import labels
-from maintenance import MaintenanceCase, address_of
+from maintenance import PORT, MaintenanceCase, address_of
 from waiting import wait_until
 
 CHECKSUM = 'corosync_config_checksum'
 STRICT = ['--strict', '--local']
 OTHER_PORT = 'a restart changes totem.interface.0.mcastport from "5405" to "5500"'
+# Only `corosync -t` finds this mistake.
+NO_LOG_DIRECTORY = 'logging {\nto_logfile: yes\nlogfile: /none/corosync.log\n}\n'
 
 
 def findings(exporter):
@@ -273,6 +275,16 @@ class PathTest(FileCase):
         self.assertNotIn('as root', self.wait_for_script(1, STRICT, 0, installed))
         self.write(1, self.with_another_port())
         self.assertIn(OTHER_PORT, self.wait_for_script(1, STRICT, 3, installed))
+        self.write(1, self.lab.conf() + NO_LOG_DIRECTORY)
+        self.assertIn('corosync -t says: ', self.wait_for_script(1, STRICT, 3, installed))
+
+    def test_nor_if_the_real_file_is_missing(self):
+        copy = self.home / 'copy.conf'
+        copy.write_text(self.lab.conf())
+        self.start_exporters(f'--corosync.config-file={copy}')
+        self.write(1, '')
+        (self.lab.etc(1) / 'corosync.conf').unlink()
+        self.assertIn('no such file', self.wait_for_script(1, STRICT, 3, self.with_the_program()))
 
     def test_a_link_to_a_directory_that_now_has_an_older_file(self):
         etc = self.lab.etc(1)
@@ -308,13 +320,13 @@ class TwoNodesTest(FileCase):
         self.wait_for_one_checksum(early, late)
 
     def test_a_line_that_is_put_back_is_no_change_although_cmap_has_lost_it(self):
-        lines = {'netmtu': 1400, 'ip_version': 'ipv4', 'cluster_name': 'lab'}
+        lines = {'netmtu': 1400, 'ip_version': 'ipv4', 'cluster_name': 'lab', 'version': 2}
         whole = self.lab.conf(totem=lines)
         self.lab.restart(whole)
         self.addCleanup(self.lab.restart, self.lab.conf())
         early = self.start_connected_exporter(1)
         checksum = early.page().value(CHECKSUM)
-        self.lab.reload(self.lab.conf(totem=dict.fromkeys(lines)))
+        self.lab.reload(self.lab.conf(totem=dict.fromkeys(lines), provider=False))
         self.assertIn('totem.netmtu from "1400"', self.finding(early, 'restart_changes'))
         self.lab.reload(whole)
         self.assertNotIn('totem.netmtu', self.lab.cmap(1))
@@ -403,6 +415,13 @@ if not lab.IS_COROSYNC_2:
             exporter = self.start_connected_exporter(1)
             self.wait_for_none(exporter)
             self.assertEqual(exporter.status()['configuration']['file'], str(other))
+            exporter.stop()
+            # This one does not know of the option, as in a container.
+            self.start_exporter(1, f'--web.listen-address=127.0.0.1:{PORT}',
+                                '--corosync.config-file=/etc/corosync/corosync.conf').wait_until_ready()
+            other.write_text(self.lab.conf(totem={'token': 2000}) + NO_LOG_DIRECTORY)
+            self.assertIn('corosync -t says: ', self.wait_for_script(1, STRICT, 1, self.with_the_program()))
+            exporter = self.start_connected_exporter(1)
             other.write_text('totem {\n')
             self.assertIn(f'line 1 of {other}', self.finding(exporter, 'will_not_start'))
 

@@ -341,6 +341,20 @@ TEST_F(ReadingsTest, TheActivityOfTheRingIsReadEvenIfTotemIsTurnedOff) {
   }
 }
 
+TEST_F(ReadingsTest, AfterTwoReloadsTheChecksumWaitsForTheFile) {
+  fake_corosync::change([](Cluster& cluster) {
+    cluster.cmap["config.reload_status"] = std::int32_t{CS_OK};
+    cluster.cmap["runtime.services.cfg.3.rx"] = std::uint64_t{2};
+  });
+  const auto checksum_with = [&](config::File file) {
+    Request request = everything();
+    request.file = std::make_shared<const config::File>(std::move(file));
+    return all<TotemRead>(read(request)).at(0).totem.settings.checksum;
+  };
+  EXPECT_EQ(checksum_with({.is_pending = true}), std::nullopt);
+  EXPECT_NE(checksum_with({.unreadable = "Permission denied"}), std::nullopt);
+}
+
 TEST_F(ReadingsTest, TheTotemSettingsComeFromTheConfiguration) {
   fake_corosync::change([](Cluster& cluster) {
     cluster.cmap["runtime.config.totem.token"] = std::uint32_t{1650};
