@@ -149,11 +149,11 @@ Totem StatisticsReader::ring_counters(When when) {
   counters_.refresh([this](std::string_view key) { return totem_counter(key); }, when,
                     TotemCounters::Scope::of_the_ring);
   Totem totem;
-  put_ring_counters(totem);
+  put_counters(totem);
   return totem;
 }
 
-void StatisticsReader::put_ring_counters(Totem& totem) {
+void StatisticsReader::put_counters(Totem& totem) {
   look_for_clearing(counters_.at("orf_token_rx"));
   totem.lag = lag();
   if (const auto fault = counters_.at("firewall_enabled_or_nic_failure")) {
@@ -197,7 +197,7 @@ Totem StatisticsReader::totem(When when) {
     totem.token_hold.reset();
     totem.backlog_messages.reset();
   }
-  put_ring_counters(totem);
+  put_counters(totem);
   return totem;
 }
 

@@ -72,7 +72,7 @@ class StatisticsReader {
 
  private:
   [[nodiscard]] std::optional<model::LinkStatistics> link(model::LinkId id, When when);
-  void put_ring_counters(model::Totem& totem);
+  void put_counters(model::Totem& totem);
   void look_for_clearing(std::optional<std::uint64_t> tokens);
   [[nodiscard]] const std::vector<model::SchedulingPause>& pauses();
   [[nodiscard]] bool records_pauses();
