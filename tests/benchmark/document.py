@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Writes measured sections into a document. One line of the document says when, with which version and on which machine
-its figures were measured; a section of another day, version or machine gets such a line of its own."""
+its figures were measured, so a run must write all of them."""
 
 import dataclasses
 import datetime
@@ -11,9 +11,7 @@ import re
 import textwrap
 
 WIDTH = 130
-UNMEASURED = 'Not measured yet.'
-_OLDER = '**From another run:** '
-_ORIGIN = re.compile(r'^Measured on (\d{4}-\d\d-\d\d) with version (.+?), on (.+)\.$', re.MULTILINE)
+_ORIGIN = re.compile(r'^Measured on \d{4}-\d\d-\d\d with version .+$', re.MULTILINE)
 
 
 @dataclasses.dataclass(frozen=True)
@@ -49,26 +47,22 @@ def missing(path, titles):
     return sorted(set(titles) - set(re.findall(r'^## (.*)$', path.read_text(), re.MULTILINE)))
 
 
-def update(path, measured, origin, title, text):
-    """Replaces the section `title`, one of the titles in `measured`. Several processes may do that at once."""
+def update(path, origin, title, text):
+    """Replaces the section `title`. Several processes may do that at once."""
     with open(path, 'r+') as file:
         fcntl.flock(file, fcntl.LOCK_EX)
-        new = _updated(file.read(), measured, origin, title, text)
+        new = _updated(file.read(), origin, title, text)
         file.seek(0)
         file.write(new)
         file.truncate()
 
 
-def _updated(document, measured, origin, title, text):
+def _updated(document, origin, title, text):
     head, *rest = re.split(r'^## (.*)\n', document, flags=re.MULTILINE)
     bodies = {name: body.strip() for name, body in zip(rest[::2], rest[1::2])}
     line = _ORIGIN.search(head)
     if not line or title not in bodies:
         raise ValueError(f'the document needs a line "{origin}" before its first section, and a section "{title}"')
-    if (before := Origin(*line.groups())) != origin:
-        head = head.replace(line[0], str(origin))
-        for name in bodies.keys() & measured:
-            if not bodies[name].startswith((_OLDER, UNMEASURED)):
-                bodies[name] = f'{_OLDER}{before}\n\n{bodies[name]}'
+    head = head.replace(line[0], str(origin))
     return head + '\n'.join(section(title, text) if name == title else f'## {name}\n\n{body}\n'
                             for name, body in bodies.items())

@@ -158,7 +158,7 @@ class Turn:
 
 def loss(quick):
     seconds, look_seconds, turns = (6, 3, 1) if quick else (20, 6, 6)
-    return _report_loss(seconds, *_on_cluster(Loss, seconds, look_seconds, turns))
+    return _report_loss(seconds, *_by_turns(Loss, seconds, look_seconds, turns))
 
 
 def faults(quick):
@@ -168,7 +168,7 @@ def faults(quick):
     turns = 2
     if quick:
         laps, turns = dict.fromkeys(laps, (6, 3)), 1
-    results = bench.side_by_side([functools.partial(_on_cluster, condition, *seconds, turns)
+    results = bench.side_by_side([functools.partial(_by_turns, condition, *seconds, turns)
                                   for condition, seconds in laps.items()])
     text = _report_faults(turns, dict(zip(laps, results)))
     if None in results:
@@ -176,17 +176,14 @@ def faults(quick):
     return text
 
 
-def _on_cluster(condition, seconds, look_seconds, turns):
-    with bench.cluster(NODES, **condition.conf) as cluster:
-        return _by_turns(condition(cluster), seconds, look_seconds, turns)
-
-
 def _by_turns(condition, seconds, look_seconds, turns):
+    """Each turn gets a new cluster: after lost packets, corosync may retransmit for good."""
     alone, watched = [], []
     for number in range(turns):
         for kind, taken in (('without', alone), ('with', watched)):
             bench.note(f'harm: {condition.title}, {kind} exporters, {number + 1} of {turns}')
-            taken.append(_turn(condition, taken is watched, seconds, look_seconds))
+            with bench.cluster(NODES, **condition.conf) as cluster:
+                taken.append(_turn(condition(cluster), taken is watched, seconds, look_seconds))
     return alone, watched
 
 
@@ -226,7 +223,6 @@ def _turn(condition, is_watched, seconds, look_seconds):
     turn.denied = sum(answered and up == 0 for answered, up in looks)
     ups = [up for up in (*pages, *(up for _, up in looks)) if up is not None]
     turn.pages, turn.pages_down = len(ups), ups.count(0)
-    cluster.mend()
     return turn
 
 
