@@ -2,32 +2,62 @@
 # Basic alerts. Load this file instead of corosync.recording.rules.yml and corosync.alerts.rules.yml, never beside them.
 #
 # Each expression reads only the exporter's metrics, so you can also paste it into any other tool.
+# Where two rules have one name, the label `scope` tells them apart. README.md states the limits.
 # If two clusters in one job have the same name in corosync.conf, give their targets the label `cluster`.
 groups:
   - name: corosync-basic
     rules:
-      # The first line is enough while one node runs. The rest finds a cluster in which none has run for two minutes.
+      # The metric is 0 only with quorum. So its last value keeps the alert firing while the node is off.
       - alert: CorosyncQuorumLost
         expr: |
-          last_over_time(corosync_quorum_overdue_seconds[5m]) > 30
-          or (up == 0 or corosync_up == 0) and on (job, cluster, instance) (
-            last_over_time(corosync_cluster_info[1d]) unless on (job, cluster, cluster_name)
-            (last_over_time(corosync_cluster_info[2m]) and on (job, instance) max_over_time(corosync_up[2m]) == 1)
+          # The loss may lie between two evaluations.
+          max_over_time(corosync_quorum_overdue_seconds[75s]) > 30
+          or up and (
+            last_over_time(corosync_quorum_overdue_seconds[1d]) > 30
+            # After a boot without quorum, it counts from the start again.
+            or last_over_time(corosync_quorum_overdue_seconds[1d]) > 0
+            and last_over_time(corosync_quorum_lost_since_start[1d]) == 0 and max_over_time(corosync_quorum_overdue_seconds[1d]) > 30
           )
         labels:
           severity: critical
         annotations:
-          summary: A node has no quorum, or no node of its cluster shows a running corosync.
+          summary: A node has no quorum. Its HA services stop, or it is fenced.
           description: >-
-            {{ $labels.instance }} has no quorum, or no exporter of its cluster can tell.
+            {{ $labels.instance }} has lacked quorum for more than 30 s.
             Run corosync-quorumtool -s on the nodes. Do not lower the expected votes.
           runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncquorumlost"
 
-      # Quorum came back within the last ten minutes, and the loss was too short for the alert above.
+      # This node shows no quorum, and no other node of its cluster does. A cluster without a quorum provider needs none.
+      - alert: CorosyncQuorumLost
+        expr: |
+          (up == 0 or corosync_up == 0 or corosync_quorate == 0)
+          and on (job, cluster, instance) last_over_time(corosync_cluster_info[1d])
+          unless on (job, cluster, instance) (
+            last_over_time(corosync_cluster_info[1d]) and on (job, cluster, cluster_name) (
+              last_over_time(corosync_cluster_info[75s])
+              and on (job, instance) (max_over_time(corosync_up[75s]) == 1 unless max_over_time(corosync_quorate[75s]) == 0)
+            )
+          )
+        # After the monitor's own boot, its first scrapes may fail.
+        for: 1m
+        labels:
+          severity: critical
+          scope: cluster
+        annotations:
+          summary: No node of a cluster has shown quorum for two minutes.
+          description: >-
+            Neither {{ $labels.instance }} nor another node of its cluster shows quorum. They may be off, or only out of reach.
+            Run corosync-quorumtool -s on the nodes. Do not lower the expected votes.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncquorumlost"
+
+      # Quorum came back within the last ten minutes, and the loss was too short for CorosyncQuorumLost.
       - alert: CorosyncQuorumLostBriefly
         expr: |
-          corosync_exporter_time_seconds - corosync_quorum_last_change_timestamp_seconds < 10 * 60
-          and corosync_quorate == 1 and corosync_quorum_lost_since_start == 1
+          corosync_quorate == 1 and (
+            corosync_quorum_lost_since_start == 1 and corosync_exporter_time_seconds - corosync_quorum_last_change_timestamp_seconds < 10 * 60
+            # A restart has ended the loss.
+            or max_over_time(corosync_quorum_overdue_seconds[10m]) > 0
+          )
           unless max_over_time(corosync_quorum_overdue_seconds[15m]) > 30
         labels:
           severity: warning
@@ -35,6 +65,36 @@ groups:
           summary: A node lost quorum and has it again.
           description: "{{ $labels.instance }} lost quorum within the last ten minutes. Its status page shows which nodes left, and when."
           runbook_url: http://{{ $labels.instance }}/runbook#corosyncquorumlostbriefly
+
+      # If corosync ends on most nodes at once, none of them sees the loss.
+      - alert: CorosyncQuorumLostBriefly
+        expr: |
+          max_over_time((
+            # For how long all nodes had lacked quorum, by the times of their scrapes,
+            min by (job, cluster, cluster_name) (
+              corosync_local_node_info * ignoring (cluster_name, node_id, node) group_left timestamp(corosync_up)
+            ) - max by (job, cluster, cluster_name) (
+              corosync_local_node_info * ignoring (cluster_name, node_id, node) group_left ()
+              (timestamp(corosync_up) - (corosync_quorum_loss_seconds or corosync_down_seconds))
+            ) > 0
+            # while corosync was down on most.
+            and sum by (job, cluster, cluster_name) (
+              corosync_local_node_info / ignoring (cluster_name, node_id, node) group_left () (corosync_nodes and corosync_down_seconds > 15)
+            ) > 0.501
+          )[5m:15s]) < 200
+          # Quorum is back, and CorosyncQuorumLost has not told the loss. After 200 s, it always has.
+          and on (job, cluster, cluster_name) (corosync_local_node_info and on (job, instance) corosync_quorate == 1)
+          unless on (job, cluster, cluster_name)
+          (corosync_local_node_info and on (job, instance) max_over_time(corosync_quorum_overdue_seconds[15m]) > 30)
+        labels:
+          severity: warning
+          scope: cluster
+        annotations:
+          summary: A cluster lost quorum while corosync was down on most nodes, and has it again.
+          description: >-
+            Corosync was down on most nodes of cluster {{ $labels.cluster_name }} within the last five minutes.
+            Their status pages show when.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncquorumlostbriefly"
 
       # Only a node with quorum has corosync_node_missing_seconds. Two of them miss a node, and are missed themselves.
       # last_over_time drops a series that has ended without notice, as after a restart of Prometheus.
@@ -104,6 +164,16 @@ groups:
             {{ $labels.instance }} has not answered for five minutes.
             Check that the host is up, then the service prometheus-corosync-exporter.
           runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncexporterdown"
+
+      - alert: CorosyncReadingFails
+        expr: corosync_exporter_connect_blocked == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The exporter cannot connect to corosync, so the quorum of its node is not monitored.
+          description: "The exporter on {{ $labels.instance }} cannot connect to corosync ({{ $labels.reason }}). Its log says what to do."
+          runbook_url: http://{{ $labels.instance }}/runbook#corosyncreadingfails
 
       - alert: CorosyncHostReset
         expr: abs(corosync_exporter_time_seconds - corosync_host_last_reset_detected_timestamp_seconds) < 3600

@@ -8,6 +8,7 @@ tests:
   - name: a loses quorum for minutes and misses a scrape, b loses it for seconds
     interval: 1m
     input_series:
+      - {series: 'up{job="corosync", instance="a:1"}', values: 1 1 1 1 0 1x21}
       - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1"}', values: 0 0 20 80 stale 200 0x20}
       - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1"}', values: 0 0 20 0x23}
       - {series: 'corosync_quorate{job="corosync", instance="a:1"}', values: 1 1 0 0 stale 0 1x20}
@@ -25,10 +26,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: corosync, instance: "a:1"}
             exp_annotations:
-              summary: A node has no quorum, or no node of its cluster shows a running corosync.
-              description: "a:1 has no quorum, or no exporter of its cluster can tell. Run corosync-quorumtool -s on the nodes. Do not lower the expected votes."
+              summary: A node has no quorum. Its HA services stop, or it is fenced.
+              description: "a:1 has lacked quorum for more than 30 s. Run corosync-quorumtool -s on the nodes. Do not lower the expected votes."
               runbook_url: /consoles/corosync-runbook.html#corosyncquorumlost
-      - {alertname: CorosyncQuorumLost, eval_time: 6m}
+      - {alertname: CorosyncQuorumLost, eval_time: 6m30s}
       - alertname: CorosyncQuorumLostBriefly
         eval_time: 7m
         exp_alerts:
@@ -38,6 +39,26 @@ tests:
               description: "b:1 lost quorum within the last ten minutes. Its status page shows which nodes left, and when."
               runbook_url: http://b:1/runbook#corosyncquorumlostbriefly
       - {alertname: CorosyncQuorumLostBriefly, eval_time: 13m}
+
+  - name: a is fenced 20 s after its loss, and boots with quorum; on b, corosync only restarts
+    interval: 1m
+    input_series:
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1"}', values: 0 20 stale _ 0x9}
+      - {series: 'corosync_quorate{job="corosync", instance="a:1"}', values: 1 0 stale _ 1x9}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="a:1"}', values: 0 1 stale _ 0x9}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1"}', values: 0 stale 0x11}
+      - {series: 'corosync_quorate{job="corosync", instance="b:1"}', values: 1 0 1x11}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="b:1"}', values: 0x13}
+    alert_rule_test:
+      - alertname: CorosyncQuorumLostBriefly
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: corosync, instance: "a:1"}
+            exp_annotations:
+              summary: A node lost quorum and has it again.
+              description: "a:1 lost quorum within the last ten minutes. Its status page shows which nodes left, and when."
+              runbook_url: http://a:1/runbook#corosyncquorumlostbriefly
+      - {alertname: CorosyncQuorumLostBriefly, eval_time: 12m}
 
   - name: all nodes of east are off, and one of west, in one job without the label cluster
     interval: 1m
@@ -59,15 +80,15 @@ tests:
       - alertname: CorosyncQuorumLost
         eval_time: 5m
         exp_alerts:
-          - exp_labels: {severity: critical, job: corosync, instance: "a:1"}
+          - exp_labels: {severity: critical, scope: cluster, job: corosync, instance: "a:1"}
             exp_annotations:
-              summary: A node has no quorum, or no node of its cluster shows a running corosync.
-              description: "a:1 has no quorum, or no exporter of its cluster can tell. Run corosync-quorumtool -s on the nodes. Do not lower the expected votes."
+              summary: No node of a cluster has shown quorum for two minutes.
+              description: "Neither a:1 nor another node of its cluster shows quorum. They may be off, or only out of reach. Run corosync-quorumtool -s on the nodes. Do not lower the expected votes."
               runbook_url: /consoles/corosync-runbook.html#corosyncquorumlost
-          - exp_labels: {severity: critical, job: corosync, instance: "b:1"}
+          - exp_labels: {severity: critical, scope: cluster, job: corosync, instance: "b:1"}
             exp_annotations:
-              summary: A node has no quorum, or no node of its cluster shows a running corosync.
-              description: "b:1 has no quorum, or no exporter of its cluster can tell. Run corosync-quorumtool -s on the nodes. Do not lower the expected votes."
+              summary: No node of a cluster has shown quorum for two minutes.
+              description: "Neither b:1 nor another node of its cluster shows quorum. They may be off, or only out of reach. Run corosync-quorumtool -s on the nodes. Do not lower the expected votes."
               runbook_url: /consoles/corosync-runbook.html#corosyncquorumlost
       - {alertname: CorosyncExporterDown, eval_time: 7m}
       - alertname: CorosyncExporterDown
@@ -86,15 +107,15 @@ tests:
       - alertname: CorosyncQuorumLost
         eval_time: 70m
         exp_alerts:
-          - exp_labels: {severity: critical, job: corosync, instance: "a:1"}
+          - exp_labels: {severity: critical, scope: cluster, job: corosync, instance: "a:1"}
             exp_annotations:
-              summary: A node has no quorum, or no node of its cluster shows a running corosync.
-              description: "a:1 has no quorum, or no exporter of its cluster can tell. Run corosync-quorumtool -s on the nodes. Do not lower the expected votes."
+              summary: No node of a cluster has shown quorum for two minutes.
+              description: "Neither a:1 nor another node of its cluster shows quorum. They may be off, or only out of reach. Run corosync-quorumtool -s on the nodes. Do not lower the expected votes."
               runbook_url: /consoles/corosync-runbook.html#corosyncquorumlost
-          - exp_labels: {severity: critical, job: corosync, instance: "b:1"}
+          - exp_labels: {severity: critical, scope: cluster, job: corosync, instance: "b:1"}
             exp_annotations:
-              summary: A node has no quorum, or no node of its cluster shows a running corosync.
-              description: "b:1 has no quorum, or no exporter of its cluster can tell. Run corosync-quorumtool -s on the nodes. Do not lower the expected votes."
+              summary: No node of a cluster has shown quorum for two minutes.
+              description: "Neither b:1 nor another node of its cluster shows quorum. They may be off, or only out of reach. Run corosync-quorumtool -s on the nodes. Do not lower the expected votes."
               runbook_url: /consoles/corosync-runbook.html#corosyncquorumlost
 
   - name: east splits; north and south have the same node names, and each lacks another node
@@ -120,7 +141,7 @@ tests:
               runbook_url: /consoles/corosync-runbook.html#corosyncsplitbrain
       - {alertname: CorosyncSplitBrain, eval_time: 9m}
 
-  - name: corosync ends on a and hangs on b, so c is at risk; d was reset
+  - name: corosync ends on a and hangs on b, so c is at risk; d was reset; corosync refuses e
     interval: 1m
     input_series:
       - {series: 'corosync_up{job="corosync", instance="a:1"}', values: 1 0x9}
@@ -128,6 +149,7 @@ tests:
       - {series: 'corosync_up{job="corosync", instance="b:1"}', values: 1 0x9}
       - {series: 'corosync_exporter_silence_seconds{job="corosync", instance="b:1"}', values: 2 30+60x9}
       - {series: 'corosync_quorum_at_risk{job="corosync", instance="c:1"}', values: 0 1x9}
+      - {series: 'corosync_exporter_connect_blocked{job="corosync", instance="e:1", reason="access"}', values: 1x9}
       - {series: 'corosync_exporter_time_seconds{job="corosync", instance="d:1"}', values: 9000+60x70}
       - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="d:1"}', values: 9000x70}
     alert_rule_test:
@@ -167,3 +189,59 @@ tests:
               description: "d:1 booted within the last hour, after a reset. Read what it saw in /api/v1/report on its exporter."
               runbook_url: http://d:1/runbook#corosynchostreset
       - {alertname: CorosyncHostReset, eval_time: 61m}
+      - {alertname: CorosyncReadingFails, eval_time: 4m}
+      - alertname: CorosyncReadingFails
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: corosync, instance: "e:1", reason: access}
+            exp_annotations:
+              summary: The exporter cannot connect to corosync, so the quorum of its node is not monitored.
+              description: "The exporter on e:1 cannot connect to corosync (access). Its log says what to do."
+              runbook_url: http://e:1/runbook#corosyncreadingfails
+
+  - name: corosync is down for a minute on both nodes of east at once, and on those of west in turn
+    interval: 15s
+    input_series:
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster_name="east"}', values: 1x60}
+      - {series: 'corosync_nodes{job="corosync", instance="a:1"}', values: 2x60}
+      - {series: 'corosync_up{job="corosync", instance="a:1"}', values: 1x3 0x3 1x56}
+      - {series: 'corosync_down_seconds{job="corosync", instance="a:1"}', values: 0x3 10+15x3 0x56}
+      - {series: 'corosync_quorate{job="corosync", instance="a:1"}', values: 1x3 stale _x3 1x56}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster_name="east"}', values: 1x60}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1"}', values: 2x60}
+      - {series: 'corosync_up{job="corosync", instance="b:1"}', values: 1x3 0x3 1x56}
+      - {series: 'corosync_down_seconds{job="corosync", instance="b:1"}', values: 0x3 10+15x3 0x56}
+      - {series: 'corosync_quorate{job="corosync", instance="b:1"}', values: 1x3 stale _x3 1x56}
+      - {series: 'corosync_local_node_info{job="corosync", instance="c:1", cluster_name="west"}', values: 1x60}
+      - {series: 'corosync_nodes{job="corosync", instance="c:1"}', values: 2x60}
+      - {series: 'corosync_up{job="corosync", instance="c:1"}', values: 1x3 0x3 1x56}
+      - {series: 'corosync_down_seconds{job="corosync", instance="c:1"}', values: 0x3 10+15x3 0x56}
+      - {series: 'corosync_quorate{job="corosync", instance="c:1"}', values: 1x3 stale _x3 1x56}
+      - {series: 'corosync_local_node_info{job="corosync", instance="d:1", cluster_name="west"}', values: 1x60}
+      - {series: 'corosync_nodes{job="corosync", instance="d:1"}', values: 2x60}
+      - {series: 'corosync_up{job="corosync", instance="d:1"}', values: 1x8 0x3 1x56}
+      - {series: 'corosync_down_seconds{job="corosync", instance="d:1"}', values: 0x8 10+15x3 0x56}
+      - {series: 'corosync_quorate{job="corosync", instance="d:1"}', values: 1x8 stale _x3 1x56}
+    alert_rule_test:
+      - {alertname: CorosyncQuorumLostBriefly, eval_time: 1m45s}
+      - alertname: CorosyncQuorumLostBriefly
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: warning, scope: cluster, job: corosync, cluster_name: east}
+            exp_annotations:
+              summary: A cluster lost quorum while corosync was down on most nodes, and has it again.
+              description: "Corosync was down on most nodes of cluster east within the last five minutes. Their status pages show when."
+              runbook_url: /consoles/corosync-runbook.html#corosyncquorumlostbriefly
+      - {alertname: CorosyncQuorumLostBriefly, eval_time: 13m}
+
+  - name: a has joined east today, and then reboots while b has quorum
+    interval: 1m
+    input_series:
+      - {series: 'up{job="corosync", instance="a:1"}', values: 1x9 0x3 1x5}
+      - {series: 'corosync_up{job="corosync", instance="a:1"}', values: 1x9 stale _x3 1x5}
+      - {series: 'corosync_cluster_info{job="corosync", instance="a:1", cluster_name="debian"}', values: 1x2 stale}
+      - {series: 'corosync_cluster_info{job="corosync", instance="a:1", cluster_name="east"}', values: _x3 1x6 stale _x3 1x5}
+      - {series: 'corosync_up{job="corosync", instance="b:1"}', values: 1x20}
+      - {series: 'corosync_cluster_info{job="corosync", instance="b:1", cluster_name="east"}', values: 1x20}
+    alert_rule_test:
+      - {alertname: CorosyncQuorumLost, eval_time: 13m}

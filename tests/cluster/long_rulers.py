@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests from a fault to its page and its end, where others than a scraping Prometheus evaluate the rules.
 
-It prints the delays, which docs/faq.md has. COROSYNC_EXPORTER_BESIDE=DIR also prints those of the rules in DIR.
+It prints the delays. COROSYNC_EXPORTER_BESIDE=DIR also prints those of the rules in DIR.
 """
 
 import concurrent.futures
@@ -132,13 +132,14 @@ class RulersTest(unittest.TestCase):
             self.assertEqual(ruler.failures(), [])
 
     def assert_one_page(self, ruler, fault, struck, repaired):
-        """The alerts of several nodes are one page, because Alertmanager groups them."""
+        """The alerts of several nodes are one page, because Alertmanager groups them. Each basic rule may page once."""
         wait_until(lambda: len(_pages(ruler, fault, 'resolved')) >= len(_pages(ruler, fault)), LIMIT_SECONDS,
                    'all pages are resolved')
         pages = _pages(ruler, fault)
         self.assertEqual({bell.labels['alertname'] for bell in pages},
                          {fault.basic if ruler is self.basic else fault.full})
-        self.assertEqual(len(pages), len({bell.labels.get('instance') for bell in pages}), pages)
+        self.assertEqual(len(pages), len({(bell.labels.get('instance'), bell.labels.get('scope')) for bell in pages}),
+                         pages)
         self.assertTrue(all(struck < bell.time < repaired for bell in pages), pages)
         self.assertGreater(_pages(ruler, fault, 'resolved')[0].time, repaired)
         if fault.has_agents and isinstance(ruler, rulers.Receiver):

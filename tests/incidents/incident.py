@@ -16,12 +16,15 @@ STALE = 'stale'
 @dataclasses.dataclass(frozen=True)
 class Watch:
     """One Prometheus. It evaluates at each multiple of `interval`, and does not run in the range `pause`.
-    If it `adds_label`, all that it records gets one more label, as with vmalert's -external.label."""
+    If it `adds_label`, all that it records gets one more label, as with vmalert's -external.label.
+    Its scrapes fail in the range `offline`."""
 
     interval: int
     end: int
     pause: range
+    scrape_interval: int
     adds_label: bool = False
+    offline: range = range(0)
 
     def evaluations(self):
         return [time for time in range(0, self.end + 1, self.interval) if time not in self.pause]
@@ -53,7 +56,7 @@ class Incident:
         self._samples = collections.defaultdict(dict)
         self.lost = []  # the times of scrapes that failed although the exporter ran
         self._labels = f'job="corosync",cluster="{self.name}"' if is_labelled else 'job="corosync"'
-        self._phases = {instance: dice.randrange(watch.interval) for instance in self.instances}
+        self._phases = {instance: dice.randrange(watch.scrape_interval) for instance in self.instances}
         self._losses = self._losses_of(dice) if dice.random() < 0.4 else set()
         self._play()
 
@@ -70,12 +73,17 @@ class Incident:
                 for (instance, series), samples in self._samples.items()
                 for name, _, labels in [series.rstrip('}').partition('{')]}
 
+    def quorum_shown(self):
+        """The times of the scrapes that showed a node with quorum."""
+        return [time for (_, series), samples in self._samples.items() if series == 'corosync_quorate'
+                for time, value in samples.items() if value == 1]
+
     def _losses_of(self, dice):
         """{(instance, number of the scrape)}: single scrapes of one node or of all, at least four scrapes apart."""
         losses, scrape = set(), dice.randrange(4, 30)
-        while scrape * self.watch.interval < self.watch.end:
+        while scrape * self.watch.scrape_interval < self.watch.end:
             instances = list(self.instances) if dice.random() < 0.3 else [dice.choice(list(self.instances))]
-            start = dice.randrange(self.watch.interval)
+            start = dice.randrange(self.watch.scrape_interval)
             losses |= {(instance, scrape + (self._phases[instance] < start)) for instance in instances}
             scrape += dice.randrange(5, 20)
         return losses
@@ -94,7 +102,7 @@ class Incident:
             for instance, phase in self._phases.items():
                 if self.is_pushed and self.instances[instance] not in self.truth[-1].watched:
                     last_scraped[instance].clear()
-                elif now % self.watch.interval == phase:
+                elif now % self.watch.scrape_interval == phase:
                     last_scraped[instance] = self._scrape(instance, now, last_scraped[instance])
 
     def _second(self):
@@ -107,7 +115,8 @@ class Incident:
     def _scrape(self, instance, now, before):
         id = self.instances[instance]
         runs = self.cluster.nodes[id].exporter is not None
-        is_lost = runs and (instance, now // self.watch.interval) in self._losses
+        is_offline = now in self.watch.offline and not self.is_pushed
+        is_lost = runs and (is_offline or (instance, now // self.watch.scrape_interval) in self._losses)
         self.lost += [now] * is_lost
         page = self.cluster.page(id) | {'up': 1} if runs and not is_lost else {'up': 0}
         for series, value in (dict.fromkeys(before, STALE) | page).items():
@@ -125,18 +134,30 @@ def _timed(story, now):
     return dict(steps)
 
 
-def batch(seed, size, only=None):
-    """A Watch and about `size` incidents. Seeds take turns: each interval, with and without a restart or a label.
+def usual_watch(seed, dice):
+    """Seeds take turns: each interval, with and without a restart or a label."""
+    interval = (15, 60)[seed % 2]
+    stop = dice.randrange(FIRST_STEP + 60, 1000)
+    pause = range(stop, stop + dice.randint(10, 100) * (seed // 2 % 2))
+    end = 2700 if interval == 15 else 7200  # only the slow one sees reset alerts end
+    return Watch(interval, end, pause, interval, adds_label=seed % 8 in (0, 3, 5, 6))
+
+
+def rebooting_watch(seed, dice):
+    """It scrapes every 15 s, as in the README. Its host reboots, and the network comes up late."""
+    stop = dice.randrange(FIRST_STEP + 60, 2000)
+    pause = range(stop, stop + 180)
+    return Watch((60, 15)[seed % 2], 2700, pause, 15, offline=range(pause.stop, pause.stop + dice.randint(30, 60)))
+
+
+def batch(seed, size, only=None, make_watch=usual_watch):
+    """A Watch and about `size` incidents.
 
     `only` is the name of a story for all of them. A quarter more follow, whose nodes have agents.
     Those share no name, because the manual asks for the label `cluster` there.
     """
     dice = random.Random(seed)
-    interval = (15, 60)[seed % 2]
-    stop = dice.randrange(FIRST_STEP + 60, 1000)
-    pause = range(stop, stop + dice.randint(10, 100) * (seed // 2 % 2))
-    end = 2700 if interval == 15 else 7200  # only the slow one sees reset alerts end
-    watch = Watch(interval, end, pause, adds_label=seed % 8 in (0, 3, 5, 6))
+    watch = make_watch(seed, dice)
     incidents = []
     while len(incidents) < size + size // 4:
         is_pushed = len(incidents) >= size

@@ -35,7 +35,7 @@ class Judge:
                 and alert.labels.get('checksum', str(twin.cluster.checksum)) == str(twin.cluster.checksum)]
 
     def _of(self, twin):
-        return self if twin is self.incident else Judge(twin, self._all)
+        return self if twin is self.incident else type(self)(twin, self._all)
 
     def _spans(self, holds):
         spans, truth = [], self.incident.truth

@@ -30,7 +30,8 @@ class Alert:
         return self.labels['severity']
 
     def __str__(self):
-        more = {name: self.labels[name] for name in ('instance', 'node', 'checksum', 'resets') if name in self.labels}
+        more = {name: self.labels[name] for name in ('instance', 'node', 'checksum', 'resets', 'scope')
+                if name in self.labels}
         return f'{self.name} ({self.severity}) {more}: {self.start} to {self.end}, told at {self.told}'
 
 
