@@ -26,7 +26,7 @@ x-confined: &confined
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  restart: unless-stopped
+  restart: always # after a boot, podman-restart.service starts only these
 
 services:
   exporter:
