@@ -46,13 +46,22 @@ start_stack() {
   children+=($!)
 }
 
+# Debian's Prometheus has only its older pages.
+alerts_page() {
+  if [[ $(realpath "$(command -v prometheus)") == /usr/bin/prometheus ]]; then
+    echo "$prometheus_url/classic/alerts"
+  else
+    echo "$prometheus_url/alerts"
+  fi
+}
+
 print_stack_guide() {
   local node
   echo
   for node in "${nodes[@]}"; do
     echo "  Node $node's page:    http://127.0.0.1:$(stack_port "$node")/"
   done
-  echo "  Prometheus:       $prometheus_url/alerts    alerts that fire or are pending"
+  echo "  Prometheus:       $(alerts_page)    alerts that fire or are pending"
   echo "  Alertmanager:     $alertmanager_url/           alerts without the inhibited ones; nobody is notified"
   echo
   echo "Rules and inhibitions are as shipped, but Prometheus scrapes every 5 s. In another terminal,"
@@ -93,6 +102,8 @@ stack_is_good() {
   missing="the runbook's link in CorosyncClusterQuorumLost does not open"
   link=$(grep -o '[^"]*#corosyncclusterquorumlost' <<<"$alerts") || return
   curl --silent --max-time 5 --fail --output /dev/null "$link" || return
+  missing="$(alerts_page) does not open"
+  curl --silent --max-time 5 --fail --output /dev/null "$(alerts_page)" || return
   missing="Prometheus does not know the Alertmanager"
   curl --silent --max-time 5 "$prometheus_url/api/v1/alertmanagers" |
     grep -qF ":${alertmanager_url##*:}/api/v2/alerts\"" || return
