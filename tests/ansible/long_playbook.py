@@ -227,7 +227,7 @@ class PlaybookTest(unittest.TestCase):
         self.assertTrue(done.has_failed)
         self.assertIn('The exporter is not ready', done.output)
 
-    def assert_installs_and_upgrades(self, name, former, newer, version, **variables):
+    def assert_installs_upgrades_and_goes_back(self, name, former, newer, version, **variables):
         node, limit = self.machines[name], f'--limit={name}'
         variables['corosync_exporter_repository'] = self.site.url
         shutil.rmtree(self.site.directory, ignore_errors=True)
@@ -239,10 +239,13 @@ class PlaybookTest(unittest.TestCase):
         self.assert_changes([name], limit, corosync_exporter_state='latest', **variables)
         self.assertNotIn(FORMER, node.read(*version))
         self.assert_changes([], limit, corosync_exporter_state='latest', **variables)
+        self.assert_changes_once([name], limit, **variables | {'corosync_exporter_repository': '',
+                                                               'corosync_exporter_package': str(former)})
+        self.assertIn(FORMER, node.read(*version))
 
     def test_6_from_a_repository_with_https_on_debian_13(self):
-        self.assert_installs_and_upgrades('node1', machine.build_package(self.work / 'former', FORMER), self.package,
-                                          ('dpkg-query', '--show', PACKAGE))
+        self.assert_installs_upgrades_and_goes_back('node1', machine.build_package(self.work / 'former', FORMER),
+                                                    self.package, ('dpkg-query', '--show', PACKAGE))
 
     def test_7_with_dnf_and_zypper(self):
         rpm, _ = machine.build_portable()
@@ -257,8 +260,8 @@ class PlaybookTest(unittest.TestCase):
                 node.run('mkdir', '-p', '/etc/rpm', '/etc/yum.repos.d', '/etc/zypp/repos.d')
                 node.path('/etc/rpm/macros').write_text('%_dbpath /var/lib/rpm\n')  # Debian has one for each user
                 node.run('rpm', '--install', node.give(provider))
-                self.assert_installs_and_upgrades(name, former, rpm, ('rpm', '--query', PACKAGE),
-                                                  _corosync_exporter_manager=manager)
+                self.assert_installs_upgrades_and_goes_back(name, former, rpm, ('rpm', '--query', PACKAGE),
+                                                            _corosync_exporter_manager=manager)
                 node.run('sh', '-c', f'rpm --erase {PACKAGE} && rm -f /etc/*/corosync-*.repo /etc/zypp/*/*.repo')
                 self.assert_changes_once([name], f'--limit={name}', _corosync_exporter_manager=manager,
                                          corosync_exporter_package=str(rpm),

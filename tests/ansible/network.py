@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Booted machines with SSH on a network of their own: a cluster of three nodes, and Debian's Prometheus.
 
-node1 has Debian 13, the others Debian 12.
+Unless they all get one suite, node1 has Debian 13, and the others Debian 12.
 """
 
 import json
@@ -24,12 +24,15 @@ COROSYNC_CONF = ('totem {\n version: 2\n cluster_name: trial\n}\nquorum {\n prov
                            for name in NODES) + '}\n')
 
 
+def _system(name, suite):
+    kind, packages = ('node', NODE) if name in NODES else ('monitor', [*COMMON, 'prometheus'])
+    more = ['rpm', 'dnf', 'zypper'] if (kind, suite) == ('node', 'bookworm') else []
+    return bootstrap.kept(suite, machine.ROOT / 'build' / 'machines' / f'{kind}-{suite}', [*packages, *more])
+
+
 class Network:
-    def __init__(self, directory):
-        roots = machine.ROOT / 'build' / 'machines'
-        systems = dict.fromkeys(NODES, bootstrap.kept('bookworm', roots / 'node', [*NODE, 'rpm', 'dnf', 'zypper'])) | {
-            'node1': bootstrap.kept('trixie', roots / 'node-trixie', NODE),
-            'monitor': bootstrap.kept('bookworm', roots / 'monitor', [*COMMON, 'prometheus'])}
+    def __init__(self, directory, suite=None):
+        systems = {name: _system(name, suite or ('trixie' if name == 'node1' else 'bookworm')) for name in ADDRESSES}
         self.key = directory / 'key'
         subprocess.run(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', self.key], check=True)
         self.machines = {name: machine.Machine(systems[name], directory / f'{name}.log') for name in ADDRESSES}

@@ -5,6 +5,7 @@
 import pathlib
 import re
 import sys
+import textwrap
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -28,11 +29,19 @@ scrape_configs:
     static_configs:
       - targets: ['localhost:9090']
 '''
-BY_HAND = re.search(r'(?s)```yaml\n(rule_files:.*?)```', (ROOT / 'docs/install.md').read_text())[1]
+README = textwrap.dedent(re.search(r'(?s)```yaml\n( *rule_files:.*?) *```', (ROOT / 'README.md').read_text())[1])
+BY_HAND = README.replace('node1:10056', 'node1:10056, node2:10056')  # the inventory lacks node2
+GROUPS = [{'targets': [f'{node}:10056'], 'labels': {'cluster': 'production'}} for node in ('node1', 'node4')]
 
 
-def edited(text, loaded=(), **settings):
-    return edit(text, '/etc/prometheus', JOB | settings, ['node1:10056', 'node4:10056'], loaded)
+def edited(text, loaded=(), are_rules_unchanged=True, **settings):
+    return edit(text, '/etc/prometheus', JOB | settings, GROUPS, loaded, are_rules_unchanged)
+
+
+def pasted(lists):
+    """Debian's file with these entries."""
+    _, rules, jobs = re.split(r'(?m)^\w+:\n', lists)
+    return DEBIAN.replace('rule_files:\n', f'rule_files:\n{rules}') + jobs
 
 
 class EditTest(unittest.TestCase):
@@ -77,6 +86,34 @@ class EditTest(unittest.TestCase):
                 self.assertEqual((result['text'], result['problem']), (text, ''))
                 self.assertRegex(' '.join(result['notes']), r'^line \d+ loads your own copy of the rules.* '
                                  rf'line \d+ has your own job corosync.*it scrapes {missing}\.')
+
+    def test_it_takes_over_the_entries_of_the_readme(self):
+        for newline in ('\n', '\r\n'):
+            result = edited(pasted(README).replace('\n', newline))
+            self.assertEqual(result['text'], edited(DEBIAN.replace('\n', newline))['text'])
+            self.assertRegex(' '.join(result['notes']), '^line 13 had the job corosync.*You can delete these two files')
+        self.assertEqual(yaml.safe_load(edited(README + '# last\n')['text']),
+                         {'rule_files': [RULES], 'scrape_configs': [JOB]})
+        self.assertIn('# last\n', edited(README + '# last\n')['text'])
+
+    def test_it_takes_over_nothing_that_the_user_has_changed(self):
+        for old, new in (('15s', '5s'), ('15s', '15s\n    scheme: https'), ('15s', '15s # mine'),
+                         ('production', 'east'), ('production', 'production, env: prod'), ('node1', 'node2'),
+                         ('rule_files:', '# Ansible managed\nrule_files:')):
+            with self.subTest(new):
+                self.assertEqual(edited(README.replace(old, new))['text'], README.replace(old, new))
+        other_cluster = README + '  - {job_name: west, static_configs: [{targets: [west1:10056]}]}\n'
+        for result in (edited(README, are_rules_unchanged=False), edited(other_cluster)):
+            self.assertEqual(yaml.safe_load(result['text'])['rule_files'], yaml.safe_load(README)['rule_files'])
+            self.assertEqual(yaml.safe_load(result['text'])['scrape_configs'][0], JOB)
+            self.assertIn('line 3 loads your own copy of the rules', ' '.join(result['notes']))
+
+    def test_it_stops_at_the_basic_alerts(self):
+        for entry in ('basic.rules.yml', '"*.rules.yml"'):
+            text = DEBIAN.replace('# - "first_rules.yml"', f'- {entry}')
+            result = edited(text, ['/etc/prometheus/basic.rules.yml'])
+            self.assertRegex(result['problem'], '^line 4 loads /etc/prometheus/basic.rules.yml.*fire twice')
+            self.assertEqual(result['text'], text)
 
     def test_a_job_by_hand_gets_the_rules(self):
         job = BY_HAND[BY_HAND.index('scrape_configs'):]

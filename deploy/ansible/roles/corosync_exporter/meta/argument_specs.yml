@@ -5,7 +5,7 @@ argument_specs:
     short_description: Installs and configures corosync-exporter. Never restarts corosync.
     options:
       corosync_exporter_package:
-        description: A .deb or .rpm on the machine that runs Ansible. By default, the one that deploy/deb has built.
+        description: A .deb or .rpm on the machine that runs Ansible; it may be older than the installed one. By default, the one that deploy/deb has built.
         type: str
       corosync_exporter_repository:
         description: The address of a site of deploy/repository. It replaces corosync_exporter_package.

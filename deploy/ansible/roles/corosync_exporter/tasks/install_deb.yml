@@ -8,6 +8,7 @@
     LC_ALL: C
   vars:
     _corosync_exporter_apt: [apt-get, --yes, --no-remove, -o, DPkg::Lock::Timeout=300, -o, Dpkg::Options::=--force-confold]
+    _corosync_exporter_install: "{{ ['install', _corosync_exporter_wanted] + ([] if corosync_exporter_repository else ['--allow-downgrades']) }}"
   block:
     # Only the exporter's list must load. On Proxmox VE without a subscription, another one always fails.
     - name: Update the lists of packages
@@ -22,7 +23,7 @@
 
     - name: Ask apt what it would do
       ansible.builtin.command:
-        argv: "{{ _corosync_exporter_apt + ['--simulate', 'install', _corosync_exporter_wanted] }}"
+        argv: "{{ _corosync_exporter_apt + ['--simulate'] + _corosync_exporter_install }}"
       register: _corosync_exporter_plan
       changed_when: ansible_check_mode and _corosync_exporter_plan.stdout is search('(?m)^Inst ')
       check_mode: false
@@ -35,6 +36,6 @@
 
     - name: Install the .deb
       ansible.builtin.command:
-        argv: "{{ _corosync_exporter_apt + ['install', _corosync_exporter_wanted] }}"
+        argv: "{{ _corosync_exporter_apt + _corosync_exporter_install }}"
       changed_when: true
       when: not ansible_check_mode and _corosync_exporter_plan.stdout is search('(?m)^(Inst|Conf) ')

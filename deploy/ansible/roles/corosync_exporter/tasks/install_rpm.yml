@@ -12,7 +12,8 @@
       zypper:
         dry_run: [zypper, --non-interactive, --gpg-auto-import-keys, install, --dry-run]
         real: [zypper, --non-interactive, --gpg-auto-import-keys, install]
-    _corosync_exporter_unsigned: "{{ ['--allow-unsigned-rpm'] if _corosync_exporter_manager == 'zypper' and not corosync_exporter_repository else [] }}"
+    _corosync_exporter_for_file: >-
+      {{ ['--allow-unsigned-rpm', '--oldpackage'] if _corosync_exporter_manager == 'zypper' and not corosync_exporter_repository else [] }}
   block:
     - name: Update zypper's list of the exporter's packages
       ansible.builtin.command: zypper --non-interactive --gpg-auto-import-keys refresh corosync-exporter
@@ -23,7 +24,7 @@
       ansible.builtin.command:
         argv: >-
           {{ _corosync_exporter_commands[_corosync_exporter_manager]['dry_run' if ansible_check_mode else 'real']
-             + _corosync_exporter_unsigned + [_corosync_exporter_wanted] }}
+             + _corosync_exporter_for_file + [_corosync_exporter_wanted] }}
       register: _corosync_exporter_installation
       changed_when: "'Nothing to do' not in _corosync_exporter_installation.stdout"
       check_mode: false

@@ -34,7 +34,7 @@
     mode: "0644"
   notify: Check and reload Prometheus
 
-# Without a mode and an owner, the file keeps its own. No backup: the edit only adds marked lines, and Ansible's backup
+# Without a mode and an owner, the file keeps its own. No backup: the edit loses nothing, and Ansible's backup
 # can fail on overlayfs.
 - name: Add the rules and the job to the configuration  # noqa: risky-file-permissions
   ansible.builtin.copy:
@@ -44,7 +44,7 @@
   when: _corosync_prometheus_edit.is_changed
   notify: Check and reload Prometheus
 
-- name: Say what was left alone
+- name: Say what was replaced or left alone
   ansible.builtin.debug:
     msg: "{{ [corosync_prometheus_config_file ~ ':'] + _corosync_prometheus_edit.notes }}"
   when: _corosync_prometheus_edit.notes | length > 0

@@ -46,13 +46,24 @@
   changed_when: false
   check_mode: false
 
+- name: Look for the rules of the README's steps
+  ansible.builtin.stat:
+    path: "{{ corosync_prometheus_config_file | dirname }}/{{ item }}"
+  loop: "{{ _corosync_prometheus_rule_files }}"
+  register: _corosync_prometheus_copies
+
 - name: Add the rules and the job to a copy
+  vars:
+    _corosync_prometheus_originals: >-
+      {{ query('file', *([role_path ~ '/../../../prometheus/'] | product(_corosync_prometheus_rule_files) | map('join')), rstrip=false) }}
   ansible.builtin.set_fact:
     _corosync_prometheus_edit: >-
       {{ _corosync_prometheus_present.content | b64decode | corosync_prometheus_edit(
            corosync_prometheus_config_file | dirname, _corosync_prometheus_job | combine(corosync_prometheus_scrape_options),
-           lookup('template', 'targets.yml.j2') | from_yaml | map(attribute='targets') | flatten,
-           _corosync_prometheus_loaded.stdout | default('') | regex_findall('(?m)^Checking (.*)')) }}
+           lookup('template', 'targets.yml.j2') | from_yaml,
+           _corosync_prometheus_loaded.stdout | default('') | regex_findall('(?m)^Checking (.*)'),
+           _corosync_prometheus_copies.results | map(attribute='stat.checksum', default='') | list
+           == _corosync_prometheus_originals | map('checksum') | list) }}
   no_log: true  # the file may contain passwords
 
 - name: Stop if that is not safe

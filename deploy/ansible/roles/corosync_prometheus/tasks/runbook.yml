@@ -9,9 +9,10 @@
   when: _corosync_prometheus_runbooks | length > 0
   block:
     - name: Create the directory for consoles
-      ansible.builtin.command:
-        argv: [install, --directory, --mode=755, "{{ _corosync_prometheus_file | dirname }}"]
-        creates: "{{ _corosync_prometheus_file | dirname }}"
+      ansible.builtin.file:
+        path: "{{ _corosync_prometheus_file | dirname }}"
+        state: directory
+        mode: a+rx  # also if it exists: curl --create-dirs makes one that Prometheus cannot read
 
     - name: Write the runbook
       ansible.builtin.copy:

@@ -1,0 +1,160 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Follows the section "Install" of README.md, with its own commands, YAML and addresses. The tests build on each other.
+
+The nodes and Debian's Prometheus are booted systems of SUITE. This machine has the clone.
+
+Usage: long_install.py SUITE [UNITTEST-ARGUMENT...]
+"""
+
+import os
+import pathlib
+import re
+import shlex
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+import textwrap
+import unittest
+
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / name) for name in ('harness', 'package', 'ansible')]
+
+import machine
+from network import ADDRESSES, NODES, Network
+from waiting import wait_until
+
+CONFIG = '/etc/prometheus/prometheus.yml'
+README = (machine.ROOT / 'README.md').read_text()
+BY_HAND, FLEET = re.search(r'(?s)\n### One node by hand\n(.*)\n### A fleet with Ansible\n(.*?)\n## ', README).groups()
+STEPS = re.split(r'(?m)^\d\. ', BY_HAND)[1:]
+
+
+def block(text, language):
+    found, = re.findall(rf'(?ms)^ *```{language}\n(.*?)^ *```$', text)
+    return textwrap.dedent(found)
+
+
+def inline(text, start):
+    return re.findall(rf'`({start}[^`]*)`', text)
+
+
+class InstallTest(unittest.TestCase):
+    suite = None
+
+    @classmethod
+    def setUpClass(cls):
+        cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.network = Network(cls.work, cls.suite)
+        cls.addClassCleanup(cls.network.down)
+        cls.node, cls.monitor = cls.network.machines['node1'], cls.network.monitor
+        cls.monitor.run('systemctl', 'restart', 'prometheus')  # its links get the new name of its host
+        cls.corosyncs = cls.pids()
+        (cls.work / 'deploy').symlink_to(machine.ROOT / 'deploy')
+        (cls.work / 'ssh').write_text(
+            ''.join(f'Host {name}\n  HostName {address}\n' for name, address in ADDRESSES.items())
+            + f'Host *\n  IdentityFile {cls.network.key}\n  StrictHostKeyChecking accept-new\n'
+            f'  UserKnownHostsFile {cls.work}/hosts\n')
+
+    @classmethod
+    def pids(cls):
+        return [cls.network.machines[name].property('MainPID', 'corosync') for name in NODES]
+
+    def tearDown(self):
+        self.assertEqual(self.pids(), self.corosyncs, 'corosync must never be restarted')
+
+    def in_clone(self, commands):
+        """Only scp and Ansible use the network of the machines, and the inventory is outside of the clone."""
+        there, work = shlex.join(self.network.prefix), shlex.quote(str(self.work))
+        return subprocess.run(
+            ['bash', '-ec', f'scp() {{ {there} scp -F {work}/ssh "$@"; }}\n'
+             f'ansible-playbook() (cd {work} && {there} ansible-playbook "$@")\n{commands}'],
+            cwd=machine.ROOT, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+            env=os.environ | {'LC_ALL': 'C.UTF-8', 'ANSIBLE_HOME': f'{self.work}/ansible',
+                              'ANSIBLE_SSH_CONTROL_PATH_DIR': f'{self.work}/ansible/ssh',
+                              'ANSIBLE_SSH_COMMON_ARGS': f'-F {work}/ssh'})
+
+    def assert_succeeds(self, commands):
+        done = self.in_clone(commands)
+        self.assertEqual(done.returncode, 0, done.stdout)
+        return done.stdout
+
+    def add_to_configuration(self, lists):
+        """Pastes the entries of each list below the same key."""
+        text = self.monitor.path(CONFIG).read_text()
+        for key, entries in re.findall(r'(?m)^(\w+:\n)((?: .*\n)+)', lists):
+            self.assertIn(f'\n{key}', text)
+            text = text.replace(f'\n{key}', f'\n{key}{entries}')
+        self.monitor.path(CONFIG).write_text(text)
+
+    def open(self, address):
+        return self.monitor.read('curl', '--fail', '--silent', '--show-error', address)
+
+    def firing(self):
+        return [alert for alert in self.network.prometheus('alerts')['alerts'] if alert['state'] == 'firing']
+
+    def health(self):
+        return sorted((target['labels']['instance'], target['labels']['cluster'], target['health'])
+                      for target in self.network.prometheus('targets')['activeTargets']
+                      if target['labels']['job'] == 'corosync')
+
+    def test_1_by_hand_up_to_an_alert_its_runbook_and_its_end(self):
+        build, install, configure, trial = STEPS
+        self.assert_succeeds(block(build, 'sh'))
+
+        self.node.run('bash', '-ec', block(install, 'sh'))
+        status = block(install, 'sh').splitlines()[-1]
+        wait_until(lambda: 'quorate, 3 members' in self.node.read('bash', '-c', status), 30, status)
+
+        self.add_to_configuration(block(configure, 'yaml'))
+        self.monitor.run('bash', '-ec', f'umask 077\n{block(configure, "sh")}')  # as on a hardened host
+
+        (targets, alerts), (stop, start) = inline(trial, 'http://'), inline(trial, 'systemctl ')
+        name, = re.findall(r'Corosync[A-Z]\w+', trial)
+        wait_until(lambda: re.search(r'(?s)node1:10056/metrics((?!</tr>).)*>\s*up\s*<', self.open(targets)), 60,
+                   f'{targets} shows the node as up')
+        self.node.run('bash', '-c', stop)
+        alert, = wait_until(self.firing, 6 * 60, 'an alert fires', pause=2)
+        self.assertEqual([alert['labels'][label] for label in ('alertname', 'severity', 'instance', 'cluster')],
+                         [name, 'warning', 'node1:10056', 'production'])
+        link = alert['annotations']['runbook_url']
+        self.assertRegex(self.open(alerts), rf'(?si){name}</b> \(1 active\).*>firing<.*{re.escape(link)}')
+        self.assertIn(f'<h2 id="{link.partition("#")[2]}">{name}', self.open(link))
+        self.node.run('bash', '-c', start)
+        wait_until(lambda: not self.firing(), 60, 'the alert ends', pause=2)
+        ever = self.network.prometheus('query?query=count_over_time(ALERTS[1h])')['result']
+        self.assertEqual({(one['metric']['alertname'], one['metric']['severity']) for one in ever}, {(name, 'warning')})
+
+    def test_2_the_playbook_stops_at_the_basic_alerts(self):
+        (self.work / 'inventory').write_text(block(FLEET, 'ini'))
+        self.addCleanup(self.monitor.path(CONFIG).write_text, self.monitor.path(CONFIG).read_text())
+        shutil.copy(machine.ROOT / 'deploy/prometheus/basic.rules.yml', self.monitor.path('/etc/prometheus'))
+        self.add_to_configuration('rule_files:\n  - basic.rules.yml\n')
+        before = self.monitor.path(CONFIG).read_text()
+        done = self.in_clone(block(FLEET, 'sh'))
+        self.assertNotEqual(done.returncode, 0, done.stdout)
+        self.assertIn(f'line {before.splitlines().index("  - basic.rules.yml") + 1} loads /etc/prometheus/basic.',
+                      done.stdout)
+        self.assertEqual(self.monitor.path(CONFIG).read_text(), before)
+        self.assertFalse(self.network.machines['node2'].path('/usr/bin/corosync-exporter').exists())
+
+    def test_3_the_playbook_takes_over(self):
+        self.monitor.run('chmod', '750', '/etc/prometheus/consoles')  # as curl --create-dirs makes it
+        self.assertIn('The alerts link to http://monitor:9090/consoles/', self.assert_succeeds(block(FLEET, 'sh')))
+        wait_until(lambda: self.health() == [(f'{name}:10056', 'production', 'up') for name in NODES], 60,
+                   'Prometheus scrapes each node once')
+        self.assertEqual({group['file'] for group in self.network.prometheus('rules')['groups']},
+                         {f'/etc/prometheus/corosync/corosync.{name}.rules.yml' for name in ('recording', 'alerts')})
+        self.assertEqual(self.firing(), [])
+
+
+if __name__ == '__main__':
+    if len(sys.argv) < 2 or sys.argv[1].startswith('-'):
+        sys.exit(__doc__)
+    if reason := machine.why_not() or (not shutil.which('scp') and 'scp missing: deploy/packages ansible'):
+        print(f'skipped: {reason}')
+        sys.exit(77)
+    InstallTest.suite = sys.argv.pop(1)
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # also end the machines
+    unittest.main()
