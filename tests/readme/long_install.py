@@ -108,6 +108,7 @@ class InstallTest(unittest.TestCase):
         wait_until(lambda: 'quorate, 3 members' in self.node.read('bash', '-c', status), 30, status)
 
         self.add_to_configuration(block(configure, 'yaml'))
+        self.monitor.run('rm', '-r', '/etc/prometheus/consoles')  # other builds of Prometheus lack it
         self.monitor.run('bash', '-ec', f'umask 077\n{block(configure, "sh")}')  # as on a hardened host
 
         (targets, alerts), (stop, start) = inline(trial, 'http://'), inline(trial, 'systemctl ')
