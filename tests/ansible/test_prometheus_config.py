@@ -34,8 +34,8 @@ BY_HAND = README.replace('node1:10056', 'node1:10056, node2:10056')  # the inven
 GROUPS = [{'targets': [f'{node}:10056'], 'labels': {'cluster': 'production'}} for node in ('node1', 'node4')]
 
 
-def edited(text, loaded=(), are_rules_unchanged=True, **settings):
-    return edit(text, '/etc/prometheus', JOB | settings, GROUPS, loaded, are_rules_unchanged)
+def edited(text, loaded=(), basic=(), are_rules_unchanged=True, **settings):
+    return edit(text, '/etc/prometheus', JOB | settings, GROUPS, loaded, basic, are_rules_unchanged)
 
 
 def pasted(lists):
@@ -111,7 +111,7 @@ class EditTest(unittest.TestCase):
     def test_it_stops_at_the_basic_alerts(self):
         for entry in ('basic.rules.yml', '"*.rules.yml"'):
             text = DEBIAN.replace('# - "first_rules.yml"', f'- {entry}')
-            result = edited(text, ['/etc/prometheus/basic.rules.yml'])
+            result = edited(text, basic=['/etc/prometheus/basic.rules.yml'])
             self.assertRegex(result['problem'], '^line 4 loads /etc/prometheus/basic.rules.yml.*fire twice')
             self.assertEqual(result['text'], text)
 

@@ -141,6 +141,8 @@ class InstallTest(unittest.TestCase):
         self.assertFalse(self.network.machines['node2'].path('/usr/bin/corosync-exporter').exists())
 
     def test_3_the_playbook_takes_over(self):
+        self.monitor.path('/etc/prometheus/basic.rules.yml').write_text('groups: []\n')  # a file of the user's own
+        self.add_to_configuration('rule_files:\n  - basic.rules.yml\n')
         self.monitor.run('chmod', '750', '/etc/prometheus/consoles')  # as curl --create-dirs makes it
         self.assertIn('The alerts link to http://monitor:9090/consoles/', self.assert_succeeds(block(FLEET, 'sh')))
         wait_until(lambda: self.health() == [(f'{name}:10056', 'production', 'up') for name in NODES], 60,

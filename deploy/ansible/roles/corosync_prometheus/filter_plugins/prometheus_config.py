@@ -17,7 +17,6 @@ import yaml
 
 RULES = 'corosync/*.rules.yml'
 RULE_FILES = ('corosync.recording.rules.yml', 'corosync.alerts.rules.yml')
-BASIC = 'basic.rules.yml'
 TARGETS = 'corosync/targets.yml'
 PORT = '10056'
 
@@ -37,17 +36,18 @@ class Unsafe(Exception):
 
 
 def edit(text: str, directory: str, job: dict[str, Any], groups: Sequence[dict[str, Any]] = (),
-         loaded: Sequence[str] = (), are_rules_unchanged: bool = False) -> dict[str, Any]:
+         loaded: Sequence[str] = (), basic: Sequence[str] = (), are_rules_unchanged: bool = False) -> dict[str, Any]:
     """Returns the new text, whether it differs, and notes on what was replaced or left alone; or else a problem.
 
     `groups` are the inventory's targets with their labels, and `loaded` the files that the present text makes
-    Prometheus load. `are_rules_unchanged` if `directory` has exact copies of RULE_FILES.
+    Prometheus load; `basic` are those with the basic alerts. `are_rules_unchanged` if `directory` has exact
+    copies of RULE_FILES.
     """
     job = json.loads(json.dumps(job))  # without Ansible's own types, which YAML would tag
     old, problem, lines = str(text), '', []
     targets = [target for group in groups for target in group['targets']]
     try:
-        _refuse_basic_alerts(old, directory, loaded)
+        _refuse_basic_alerts(old, directory, basic)
         text, notes = _without_readme_entries(old, job['job_name'], groups, are_rules_unchanged)
         entries = {}
         for key, entry, (is_there, note) in (('rule_files', RULES, _find_rules(text, directory, loaded)),
@@ -62,12 +62,12 @@ def edit(text: str, directory: str, job: dict[str, Any], groups: Sequence[dict[s
     return {'text': new, 'is_changed': new != old, 'notes': notes, 'problem': problem, 'lines': lines}
 
 
-def _refuse_basic_alerts(text: str, directory: str, loaded: Sequence[str]) -> None:
+def _refuse_basic_alerts(text: str, directory: str, basic: Sequence[str]) -> None:
     for line, pattern in _items(text, 'rule_files'):
-        for path in loaded:
-            if posixpath.basename(path) == BASIC and _matches(pattern, directory, path):
-                raise Unsafe(f'line {line} loads {path}. The playbook adds the full rules, so alerts would fire twice. '
-                             'Remove that entry, or the file.')
+        for path in basic:
+            if _matches(pattern, directory, path):
+                raise Unsafe(f'line {line} loads {path}, the basic alerts. The playbook adds the full rules, so alerts '
+                             'would fire twice. Remove that entry, or the file.')
 
 
 def _without_readme_entries(text: str, name: str, groups: Sequence[dict[str, Any]],

@@ -46,6 +46,14 @@
   changed_when: false
   check_mode: false
 
+- name: Look for the basic alerts among them
+  ansible.builtin.command:
+    argv: "{{ ['grep', '--files-with-matches', 'name: corosync-basic', '/dev/null'] + _corosync_prometheus_loaded_files }}"
+  register: _corosync_prometheus_basic
+  failed_when: false
+  changed_when: false
+  check_mode: false
+
 - name: Look for the rules of the README's steps
   ansible.builtin.stat:
     path: "{{ corosync_prometheus_config_file | dirname }}/{{ item }}"
@@ -61,7 +69,7 @@
       {{ _corosync_prometheus_present.content | b64decode | corosync_prometheus_edit(
            corosync_prometheus_config_file | dirname, _corosync_prometheus_job | combine(corosync_prometheus_scrape_options),
            lookup('template', 'targets.yml.j2') | from_yaml,
-           _corosync_prometheus_loaded.stdout | default('') | regex_findall('(?m)^Checking (.*)'),
+           _corosync_prometheus_loaded_files, _corosync_prometheus_basic.stdout_lines,
            _corosync_prometheus_copies.results | map(attribute='stat.checksum', default='') | list
            == _corosync_prometheus_originals | map('checksum') | list) }}
   no_log: true  # the file may contain passwords

@@ -2,6 +2,7 @@
 ---
 _corosync_prometheus_directory: "{{ corosync_prometheus_config_file | dirname }}/corosync"
 _corosync_prometheus_rule_files: [corosync.recording.rules.yml, corosync.alerts.rules.yml]
+_corosync_prometheus_loaded_files: "{{ _corosync_prometheus_loaded.stdout | default('') | regex_findall('(?m)^Checking (.*)') }}"
 _corosync_prometheus_job:
   job_name: "{{ corosync_prometheus_job }}"
   scrape_interval: 15s
