@@ -49,9 +49,16 @@ Descriptor locked(const std::filesystem::path& directory) {
   return lock;
 }
 
-bool is_removed(const Descriptor& file) {
-  struct stat status {};
-  return fstat(file.get(), &status) == 0 && status.st_nlink == 0;
+// Whether somebody has removed, moved or replaced it. After another error, the next write shows
+// whether the disk works.
+bool has_left(const Descriptor& file, const std::filesystem::path& path) {
+  struct stat there {};
+  if (stat(path.c_str(), &there) != 0) {
+    return errno == ENOENT || errno == ENOTDIR;
+  }
+  struct stat ours {};
+  return fstat(file.get(), &ours) == 0 &&
+         (ours.st_dev != there.st_dev || ours.st_ino != there.st_ino);
 }
 
 }  // namespace
@@ -70,6 +77,7 @@ void Writer::remember(const RecordEntry& entry) {
 }
 
 std::size_t Writer::append(std::span<const RecordEntry> entries) {
+  follow_path();
   continue_newest();
   std::string lines = encode(entries.front());
   const auto fits = [&](std::size_t more) {
@@ -78,7 +86,7 @@ std::size_t Writer::append(std::span<const RecordEntry> entries) {
   };
   const bool is_reset = std::holds_alternative<ResetFound>(entries.front().what);
   // An empty file is that of an attempt that has failed.
-  if (!open_ || is_removed(open_->file) || (open_->bytes != 0 && !fits(0)) ||
+  if (!open_ || (open_->bytes != 0 && !fits(0)) ||
       (is_reset && (open_->bytes != 0 || !open_->segment.after_reset))) {
     begin_segment(entries.front());
   }
@@ -113,6 +121,16 @@ void Writer::append_to_reserve(std::span<const RecordEntry> entries) {
   }
 }
 
+// Readers and the next run find only what is at the path.
+void Writer::follow_path() {
+  if (open_ && has_left(open_->file, directory_ / name_of(open_->segment))) {
+    open_.reset();
+  }
+  if (has_left(lock_, directory_)) {
+    lock_ = locked(directory_);
+  }
+}
+
 // So that a crash loop does not make a file for each start.
 void Writer::continue_newest() {
   if (has_looked_) {
@@ -135,9 +153,6 @@ void Writer::continue_newest() {
 }
 
 void Writer::begin_segment(const RecordEntry& first) {
-  if (is_removed(lock_)) {
-    lock_ = locked(directory_);
-  }
   const std::vector<Segment> segments = segments_in(directory_);
   const Segment segment{.number = segments.empty() ? 1 : segments.back().number + 1,
                         .after_reset = std::holds_alternative<ResetFound>(first.what)};

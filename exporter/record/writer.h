@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Appends entries to the files of a record, syncs them, and removes the oldest files. It never
-// changes what an earlier run has written.
+// changes what an earlier run has written. If somebody removes or moves the files, it goes on at
+// the path.
 //
 // Threads: one at a time; each function may wait for the disk without limit. Errors:
 // std::runtime_error, which names the path. After an error, repeat the call with the same entries.
@@ -47,6 +48,7 @@ class Writer {
     std::string prefix{};     // to be written before the next entry
   };
 
+  void follow_path();
   void continue_newest();
   void begin_segment(const model::RecordEntry& first);
   void make_room();

@@ -158,6 +158,17 @@ class RecordTest(RecordCase):
         self.wait_until_synced(third)
         self.assertEqual(third.log().count('cannot write the record'), 1)
 
+    def test_a_loss_after_the_directory_was_moved_is_in_the_report(self):
+        running = self.start_connected()
+        path = self.machine.outside(self.machine.path)
+        moved = path.rename(path.with_suffix('.old'))
+        path.mkdir(exist_ok=True)
+        self.lab.cut(1)
+        wait_until(lambda: 'quorum lost' in running.get('/api/v1/report').body, RETRY_SECONDS, 'the report has it')
+        self.assertEqual(running.page().value('corosync_exporter_storage_up'), 1)
+        old = ''.join(file.read_text() for file in moved.iterdir())
+        self.assertEqual(('"connected"' in old, 'quorum_lost' in old), (True, False))
+
     def test_a_full_disk_does_not_turn_a_reboot_into_a_reset(self):
         running = self.start_connected()
         with self.machine.full():

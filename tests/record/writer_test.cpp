@@ -154,5 +154,70 @@ TEST_F(WriterTest, GoesOnIfSomebodyRemovesTheDirectory) {
   EXPECT_THROW((Writer{path, limits}), std::runtime_error) << "it holds the lock again";
 }
 
+// Somebody moves the directory away while a writer uses it.
+class MovedRecordTest : public WriterTest {
+ protected:
+  void SetUp() override {
+    append_all(writer, start);
+    std::filesystem::rename(path, moved);
+  }
+  void expect_to_go_on(const std::vector<RecordEntry>& at_path) {
+    append_all(writer, start);
+    EXPECT_EQ(found_in(path).entries, at_path);
+    EXPECT_THROW((Writer{path, limits}), std::runtime_error) << "it holds the lock there";
+    EXPECT_NO_THROW((Writer{moved, limits})) << "and not on the old directory";
+  }
+  [[nodiscard]] std::string moved_text() const { return content_of(moved / first.filename()); }
+
+  const std::vector<RecordEntry> start = Script{}.start().entries();
+  const std::vector<RecordEntry> twice{start.at(0), start.at(0)};
+  const std::filesystem::path moved = directory.path() / "record.old";
+  Writer writer{path, limits};
+};
+
+TEST_F(MovedRecordTest, GoesOnInANewDirectory) {
+  std::filesystem::create_directory(path);
+  expect_to_go_on(start);
+  EXPECT_EQ(moved_text(), text_of(start));
+}
+
+TEST_F(MovedRecordTest, CreatesTheDirectoryAgain) {
+  expect_to_go_on(start);
+  EXPECT_EQ(moved_text(), text_of(start));
+}
+
+TEST_F(MovedRecordTest, GoesOnBehindACopy) {
+  std::filesystem::copy(moved, path);
+  expect_to_go_on(twice);
+  EXPECT_EQ(moved_text(), text_of(start));
+}
+
+TEST_F(MovedRecordTest, GoesOnInItsFileIfThatComesBack) {
+  std::filesystem::create_directory(path);
+  std::filesystem::rename(moved / first.filename(), first);
+  expect_to_go_on(twice);
+  EXPECT_EQ(content_of(first), text_of(twice));
+}
+
+TEST_F(MovedRecordTest, FailsWhileThePathCannotBeUsed) {
+  std::ofstream{path} << "no directory";
+  EXPECT_THROW(append_all(writer, start), std::system_error);
+  writer.append_to_reserve(start);
+  std::filesystem::remove(path);
+  expect_to_go_on(start);
+  EXPECT_EQ(moved_text(), text_of(start));
+}
+
+TEST_F(WriterTest, GoesOnIfSomebodyMovesTheFile) {
+  const std::vector<RecordEntry> start = Script{}.start().entries();
+  const std::filesystem::path moved = path / "for-the-ticket.jsonl";
+  Writer writer{path, limits};
+  append_all(writer, start);
+  std::filesystem::rename(first, moved);
+  append_all(writer, start);
+  EXPECT_EQ(found_in(path).entries, start);
+  EXPECT_EQ(content_of(moved), text_of(start));
+}
+
 }  // namespace
 }  // namespace corosync_exporter::record
