@@ -28,9 +28,15 @@ Halves split(std::string_view text) {
       cannot_parse(text, "lacks the closing bracket of its IPv6 address");
     }
     std::string host{text.substr(1, end - 1)};
+    const auto zone = host.find('%');
     in6_addr ignored{};
-    if (inet_pton(AF_INET6, host.c_str(), &ignored) != 1) {
+    if (inet_pton(AF_INET6, host.substr(0, zone).c_str(), &ignored) != 1) {
       cannot_parse(text, "has no IPv6 address between its brackets");
+    }
+    if (zone != std::string::npos) {
+      cannot_parse(text, "has a zone (" + host.substr(zone) +
+                             "), which is not supported: write an address that needs none, or "
+                             ":port for all addresses");
     }
     if (end + 1 == text.size() || text[end + 1] != ':') {
       cannot_parse(text, "has no :port after the bracket");

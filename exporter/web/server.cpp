@@ -134,7 +134,7 @@ class Server::Core {
   };
 
  public:
-  Core(std::span<const ListenAddress> addresses, std::vector<Route> routes,
+  Core(const std::vector<SocketAddress>& resolved, std::vector<Route> routes,
        const LiveConfig& config, RequestCounter& counter, const Logger& logger)
       : library_(config.tls() != nullptr),
         routes_(std::move(routes), config, logger),
@@ -148,7 +148,6 @@ class Server::Core {
                .awaits_clients = [this] { retire_connections(); },
                .exhausted = [this](int error) { exhausted(error); },
                .not_deferred = [this](int error) { not_deferred(error); }}) {
-    const std::vector<SocketAddress> resolved = resolve_all(addresses, civetweb_has_ipv6());
     context_ = start(port_options(resolved, config.tls() != nullptr));
     const auto messages = end_of_start();
     if (!context_) {
@@ -432,15 +431,18 @@ class Server::Core {
 };
 
 Server::Server(std::span<const ListenAddress> addresses, std::vector<Route> routes,
-               const LiveConfig& config, RequestCounter& counter, const Logger& logger)
-    : core_(std::make_unique<Core>(addresses, std::move(routes), config, counter, logger)) {
+               const LiveConfig& config, RequestCounter& counter, const Logger& logger) {
+  const std::vector<SocketAddress> resolved = resolve_all(addresses, civetweb_has_ipv6());
+  core_ = std::make_unique<Core>(resolved, std::move(routes), config, counter, logger);
   const auto actual_ports = ports();
   for (std::size_t i = 0; i < actual_ports.size(); ++i) {
-    ListenAddress address{.host = addresses[i].host, .port = actual_ports[i]};
-    if (address.host.empty() && !civetweb_has_ipv6()) {
-      address.host = "0.0.0.0";  // only IPv4
+    const std::string bound =
+        to_string(ListenAddress{.host = numeric_host(resolved[i]), .port = actual_ports[i]});
+    logger.info("listening", {{"address", bound}, {"tls", config.tls() != nullptr}});
+    if (is_loopback_by_surprise(resolved[i])) {
+      logger.warn("the name leads to loopback, which no other machine can reach; see /etc/hosts",
+                  {{"name", resolved[i].asked.host}, {"address", bound}});
     }
-    logger.info("listening", {{"address", to_string(address)}, {"tls", config.tls() != nullptr}});
   }
 }
 

@@ -69,10 +69,9 @@ std::vector<SocketAddress> resolve_all(std::span<const ListenAddress> asked, boo
   return addresses;
 }
 
-std::string numeric(const SocketAddress& address) {
-  const std::string port = std::to_string(address.asked.port);
+std::string numeric_host(const SocketAddress& address) {
   if (address.both_families) {
-    return "+" + port;
+    return "";
   }
   std::array<char, NI_MAXHOST> host{};
   const int failed = getnameinfo(address.get(), address.length, host.data(), host.size(), nullptr,
@@ -80,7 +79,20 @@ std::string numeric(const SocketAddress& address) {
   if (failed != 0) {
     cannot_listen(address.asked, gai_strerror(failed));
   }
-  return to_string(ListenAddress{.host = host.data(), .port = address.asked.port});
+  return host.data();
+}
+
+std::string numeric(const SocketAddress& address) {
+  return address.both_families
+             ? "+" + std::to_string(address.asked.port)
+             : to_string(ListenAddress{.host = numeric_host(address), .port = address.asked.port});
+}
+
+bool is_loopback_by_surprise(const SocketAddress& address) {
+  const std::string& asked = address.asked.host;
+  const std::string host = numeric_host(address);
+  return (host.starts_with("127.") || host == "::1") && asked != host &&
+         asked.find(':') == std::string::npos && strcasestr(asked.c_str(), "localhost") == nullptr;
 }
 
 std::string peer_of(int descriptor) {

@@ -34,6 +34,13 @@ struct SocketAddress {
 [[nodiscard]] std::vector<SocketAddress> resolve_all(std::span<const ListenAddress> asked,
                                                      bool has_ipv6);
 
+// Without brackets and port; empty for all IPv4 and IPv6 addresses.
+[[nodiscard]] std::string numeric_host(const SocketAddress& address);
+
+// Whether a name other than localhost has led to a loopback address, as a machine's own name does
+// on Debian.
+[[nodiscard]] bool is_loopback_by_surprise(const SocketAddress& address);
+
 // The numeric address, as civetweb reads it: "127.0.0.1:80", "[::1]:80", or "+80" for all IPv4 and
 // IPv6 addresses.
 [[nodiscard]] std::string numeric(const SocketAddress& address);

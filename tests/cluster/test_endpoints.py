@@ -117,6 +117,18 @@ class EndpointsTest(case.ClusterCase):
         page = self.assert_agrees(exporter)
         self.assertEqual(page.value('corosync_exporter_connects_total'), 1)
 
+    def test_the_log_has_the_bound_addresses_and_warns_of_a_name_for_loopback(self):
+        hosts = self.work / 'hosts'
+        hosts.write_text('127.0.0.1 localhost\n127.0.1.1 node1\n10.77.0.1 node1.example\n')
+        bound = {'node1': '127.0.1.1', 'localhost': '127.0.0.1', 'node1.example': '10.77.0.1', '127.0.1.2': '127.0.1.2'}
+        started = self.start_exporter(1, *(f'--web.listen-address={host}:10055' for host in bound), run_as=(
+            'unshare', '--mount', 'sh', '-c', 'mount --bind "$0" /etc/hosts && exec "$@"', hosts))
+        started.wait_for_log('connected to corosync')
+        for address in bound.values():
+            self.assertIn(f'msg=listening address={address}:10055 ', started.log())
+        warning, = (line for line in started.log().splitlines() if 'loopback' in line)
+        self.assertRegex(warning, 'level=warn .* name=node1 address=127.0.1.1:10055$')
+
     def test_the_status_agrees_with_corosync_and_follows_its_schema(self):
         answer = self.start_connected_exporter(1).get('/api/v1/status')
         self.assertEqual(answer.headers['Content-Type'], 'application/json')

@@ -77,7 +77,10 @@ INSTANTIATE_TEST_SUITE_P(
         WrongAddress{"[::1]", "has no :port after the bracket"},
         WrongAddress{"[::1]80", "has no :port after the bracket"},
         WrongAddress{"[::1]:", wrong_port}, WrongAddress{"[]:80", wrong_ipv6},
-        WrongAddress{"[127.0.0.1]:80", wrong_ipv6}, WrongAddress{"[fe80::1%eth0]:80", wrong_ipv6},
+        WrongAddress{"[127.0.0.1]:80", wrong_ipv6}, WrongAddress{"[a%eth0]:80", wrong_ipv6},
+        WrongAddress{"[fe80::5%eth0]:80",
+                     "has a zone (%eth0), which is not supported: write an address that needs "
+                     "none, or :port for all addresses"},
         WrongAddress{"a b:80", wrong_host}, WrongAddress{"http//x:80", wrong_host},
         WrongAddress{"a,b:80", wrong_host}, WrongAddress{"a\nb:80", wrong_host}));
 
