@@ -2,10 +2,10 @@
 // One cluster, for the person on call: quorum, missing nodes and spare votes at the top; events and their causes
 // below.
 import * as dashboard from '@grafana/grafana-foundation-sdk/dashboard';
-import { CLUSTER_UID, FLEET_UID, cluster, frame, instance, job } from './frame';
+import { CLUSTER_UID, FLEET_UID, firstCluster, frame, instance, job } from './frame';
 import * as p from './panels';
-import { Questions, is, orNameless } from './promql';
-import { colours, mapping, thresholds, unknownMapping, verdictMapping, words } from './words';
+import { Questions, is, orNameless, withAddress } from './promql';
+import { NONE, colours, mapping, thresholds, unknownMapping, verdictMapping, words } from './words';
 
 const ask = new Questions(['job', 'instance'], ['cluster']);
 const LINK = '{{instance}} to {{node}}, link {{link}}';
@@ -23,13 +23,18 @@ const largest = (family: string, ...labels: string[]): string => ask.of('max', a
 const votes = (kind: string): string => ask.of('max', ask.settled(ask.series(`corosync_votequorum_${kind}_votes`)));
 const mostOf = (family: string, range: string, ...labels: string[]): string =>
   ask.of('max', `increase(${ask.series(family)}[${range}])`, ...labels);
+const lastChange = (of: 'membership' | 'quorum', known: string): string =>
+  `${largest(`corosync_${of}_last_change_timestamp_seconds`)} * 1000\nor ${is(NONE, largest(known))}`;
+
+// The nodes whose exporter has read the votes. Only these know that there is no quorum device, or no finding.
+const votesRead = ask.series('corosync_votequorum_expected_votes');
 
 export function clusterDashboard(): dashboard.Dashboard {
   const builder = frame({
     uid: CLUSTER_UID,
     title: 'Corosync / Cluster',
     description: 'One corosync cluster: quorum, votes, members, links, the totem protocol, the quorum device, and the exporter itself',
-    variables: [job, cluster, instance],
+    variables: [job, firstCluster, instance],
     marksMembership: true,
   }, ask).link(new dashboard.DashboardLinkBuilder('All clusters')
     .type(dashboard.DashboardLinkType.Link)
@@ -58,23 +63,21 @@ function answers(builder: dashboard.DashboardBuilder): void {
       description: 'Normal: Yes. NO: no node that answers is quorate, so the cluster runs no services. On some nodes only: the others are cut off and lose their services. SPLIT: two parts run the same services, and shared data is in danger. In doubt: a node cannot finish a change of the membership, so its quorum is out of date. Unknown: no exporter answers, or corosync does not answer any of them.',
     }, { width: 5, height: 5 }, ask.verdict().map(orNameless))
       .mappings(verdictMapping)
-      .thresholds(thresholds(colours.silent))
       .noValue('Unknown: no exporter'))
     .withPanel(p.tiles({
       title: 'Missing nodes',
       description: 'Nodes that are in corosync.conf, or were members before, but are not members now. If there are nodes with quorum, only their view counts. Normal: none. Unknown: no node answers, or all are stuck in a change of the membership.',
     }, { width: 6, height: 5 },
     p.now(`${ask.members()} == 0`, '{{node}}'),
-    p.now(is(-1, `${ask.by('max', ask.answers(is(0, ask.unsettled())))} == 0`), '{{cluster}}'))
-      .mappings(mapping(words.member))
-      .noValue('None'))
+    p.now(is(-1, `${ask.by('max', ask.answers(is(0, ask.unsettled())))} == 0`), '{{cluster}}'),
+    p.now(is(NONE, `${ask.by('min', ask.members())} == 1`), '{{cluster}}'))
+      .mappings(mapping(words.member)))
     .withPanel(p.clusterTiles({
       title: 'Votes to spare',
       description: 'The number of votes that the cluster can lose before it loses quorum: present minus required. If there are nodes with quorum, only their count is used. Normal: at least 1. 0: the next loss ends quorum. Negative: this many votes are missing for quorum.',
     }, { width: 4, height: 5 }, ask.spare().map(orNameless))
       .mappings(unknownMapping)
-      .thresholds(thresholds(colours.bad, [0, colours.warning], [1, colours.good]))
-      .noValue('Unknown'))
+      .thresholds(thresholds(colours.bad, [0, colours.warning], [1, colours.good])))
     .withPanel(p.tiles({
       title: 'Votes',
       description: 'The votes that are present, those required for quorum, and those expected with all nodes. Votes of a quorum device are included. Normal: as many present as expected.',
@@ -82,27 +85,25 @@ function answers(builder: dashboard.DashboardBuilder): void {
     p.now(votes('present'), 'present'),
     p.now(votes('required'), 'required'),
     p.now(votes('expected'), 'expected'))
-      .colorMode(p.plainNumbers)
-      .noValue('Unknown'))
+      .colorMode(p.plainNumbers))
     .withPanel(p.tiles({
       title: 'Last change',
       description: 'The last change of the membership and of quorum that a node has seen since its exporter started. Normal: long ago, or none.',
     }, { width: 4, height: 5 },
-    p.now(`${largest('corosync_membership_last_change_timestamp_seconds')} * 1000`, 'members'),
-    p.now(`${largest('corosync_quorum_last_change_timestamp_seconds')} * 1000`, 'quorum'))
+    p.now(lastChange('membership', 'corosync_members'), 'members'),
+    p.now(lastChange('quorum', 'corosync_quorate'), 'quorum'))
       .unit('dateTimeFromNow')
       .orientation(p.belowEachOther)
       .text(p.readable)
       .colorMode(p.plainNumbers)
-      .noValue('None seen'))
+      .mappings(mapping(words.change)))
     .withPanel(p.tiles({
       title: 'State of each node',
       description: 'Click a node to open its status page. Normal: every node is quorate. A single node that is not quorate is cut off from the others. Corosync silent: the exporter runs, but corosync does not answer. Exporter down: Prometheus gets no answer, so the node may be down, too. Quorum in doubt: the node has been changing its membership for more than 30 s, so its last verdict is out of date. Waits for all votes: there are enough votes, but with wait_for_all no quorum until all votes are present at the same time.',
-    }, { width: 24, height: 4 }, p.now(ask.nodeState(), '{{instance}}'))
+    }, { width: 24, height: 4 }, p.now(withAddress(ask.nodeState()), '{{instance}}'))
       .mappings(mapping(words.nodeState))
-      .thresholds(thresholds(colours.silent))
       .dataLinks([new dashboard.DashboardLinkBuilder('Status page of the node')
-        .url('http://${__field.labels.instance:raw}/').targetBlank(true)])
+        .url('http://${__field.labels.address:raw}/').targetBlank(true)])
       .noValue('Unknown: no exporter'));
 }
 
@@ -147,21 +148,20 @@ function quorum(builder: dashboard.DashboardBuilder): void {
     p.now(mostOf('corosync_quorum_losses_total', '$__range'), 'losses'))
       .thresholds(thresholds(colours.silent, [0, colours.good], [0.001, colours.warning]))
       .overrideByName('time', [{ id: 'unit', value: 's' }, { id: 'decimals', value: 1 }])
-      .overrideByName('losses', [{ id: 'decimals', value: 0 }])
-      .noValue('Unknown'))
+      .overrideByName('losses', [{ id: 'decimals', value: 0 }]))
     .withPanel(p.tiles({
       title: 'Partitions',
       description: 'The number of different rings among the nodes that answer. Normal: 1. More: the partitions do not see each other, and at most one of them should have quorum.',
     }, { width: 4, height: 4 }, p.now(
       ask.rings(ask.settled(ask.series('corosync_ring_leader_node_id'))), '{{cluster}}'))
-      .thresholds(thresholds(colours.silent, [1, colours.good], [2, colours.bad]))
-      .noValue('Unknown'))
+      .thresholds(thresholds(colours.silent, [1, colours.good], [2, colours.bad])))
     .withPanel(p.tiles({
       title: 'Options of votequorum',
       description: 'The options that corosync.conf switches on: two_node, wait_for_all, last_man_standing, auto_tie_breaker, allow_downscale. Each changes the conditions for quorum.',
-    }, { width: 12, height: 4 }, p.now(`${largest('corosync_votequorum_flag', 'flag')} == 1`, '{{flag}}'))
-      .mappings(mapping(words.on))
-      .noValue('None'));
+    }, { width: 12, height: 4 },
+    p.now(`${largest('corosync_votequorum_flag', 'flag')} == 1`, '{{flag}}'),
+    p.now(is(NONE, `${largest('corosync_votequorum_flag')} == 0`), '{{cluster}}'))
+      .mappings(mapping(words.on)));
 }
 
 function members(builder: dashboard.DashboardBuilder): void {
@@ -176,9 +176,7 @@ function members(builder: dashboard.DashboardBuilder): void {
       title: 'Nodes that may stop',
       description: 'Whether the other members keep quorum if this node stops now. Normal: every node may stop. With a quorum device, a yes may rely on qnetd. If a node is missing here, at least one exporter does not know the answer; its status page says why.',
     }, { width: 24, height: 4 }, p.now(ask.mayStop(), '{{node}}'))
-      .mappings(mapping(words.mayStop))
-      .thresholds(thresholds(colours.silent))
-      .noValue('Unknown'))
+      .mappings(mapping(words.mayStop)))
     .withPanel(p.bars({
       title: 'Membership changes',
       description: 'The number of new rings that each node has seen. Normal: none, and a few if a node restarts. Many: a node or the network is unstable.',
@@ -194,9 +192,10 @@ function links(builder: dashboard.DashboardBuilder): void {
     .withRow(new dashboard.RowBuilder('Links (knet)'))
     .withPanel(p.timeline({
       title: 'Links to each node',
-      description: 'A link is down if any other node reports it as down. Normal: always connected. With several links, a node stays a member as long as one of them is up. Empty with the transports udp and udpu, and with corosync 2.4: see Redundant rings.',
-    }, { width: 16, height: 8 }, p.over(
-      ask.of('min', ask.series('corosync_link_connected'), 'node', 'link'), '{{node}}, link {{link}}'))
+      description: 'A link is down if any other node reports it as down. Normal: always connected. With several links, a node stays a member as long as one of them is up. The transports udp and udpu, and corosync 2.4, have no links: see Redundant rings. Empty with knet: the exporter needs corosync 3.1.1 or newer, and its collector for links.',
+    }, { width: 16, height: 8 },
+    p.over(ask.of('min', ask.series('corosync_link_connected'), 'node', 'link'), '{{node}}, link {{link}}'),
+    p.over(is(NONE, ask.of('group', ask.series('corosync_cluster_info', 'transport=~"udpu?"'))), '{{cluster}}'))
       .mappings(mapping(words.link)))
     .withPanel(p.list({
       title: 'Links that are down',
@@ -207,8 +206,7 @@ function links(builder: dashboard.DashboardBuilder): void {
       { field: 'link', name: 'Link', width: 60 },
       { field: 'remote_address', name: 'Address' },
     ], perNode('group', `${each('corosync_link_info')} and on (job, instance, node_id, link) ${each('corosync_link_connected')} == 0`,
-      'node', 'link', 'remote_address'))
-      .noValue('None'))
+      'node', 'link', 'remote_address')))
     .withPanel(p.lines({
       title: 'Latency',
       description: 'The moving average of the round-trip time that knet measures, from the node with the highest value. Normal: constant, and well below 1 ms within one site. There is no value while a link is down.',
@@ -260,8 +258,7 @@ function totem(builder: dashboard.DashboardBuilder): void {
     ],
     `${perNode('max', each('corosync_scheduling_pause_last_timestamp_seconds'))} * 1000`,
     perNode('max', each('corosync_scheduling_pause_last_seconds')),
-    `${perNode('max', increase('corosync_scheduling_pauses_total', '$__range'))} > 0`)
-      .noValue('None'))
+    `${perNode('max', increase('corosync_scheduling_pauses_total', '$__range'))} > 0`))
     .withPanel(p.timeline({
       title: 'Redundant rings (corosync 2.4)',
       description: 'A ring is faulty if any node has marked it so. Normal: both work. None: the cluster has one ring, or corosync 3, which has links instead.',
@@ -316,9 +313,10 @@ function device(builder: dashboard.DashboardBuilder): void {
     .withPanel(p.tiles({
       title: 'Votes of the quorum device',
       description: 'The number of votes that the quorum device adds. Normal with a device: the number in corosync.conf, or by default one less than the number of nodes.',
-    }, { width: 6, height: 6 }, p.now(largest('corosync_qdevice_votes'), '{{cluster}}'))
+    }, { width: 6, height: 6 }, p.now(ask.of('max', `${ask.series('corosync_qdevice_votes')}\nor ${is(NONE,
+      `${votesRead} unless on (job, instance) ${ask.series('corosync_qdevice_info')}`)}`), '{{cluster}}'))
       .colorMode(p.plainNumbers)
-      .noValue('No device'));
+      .mappings(mapping(words.deviceVotes)));
 }
 
 function configuration(builder: dashboard.DashboardBuilder): void {
@@ -327,12 +325,11 @@ function configuration(builder: dashboard.DashboardBuilder): void {
     .withRow(new dashboard.RowBuilder('Configuration'))
     .withPanel(p.tiles({
       title: 'Findings',
-      description: 'The checks of the configuration that find something on any node. Normal: none, or only advice. WARNING: the cluster may fail at the next restart or fault. The status page of a node says what to change. Also empty while corosync does not answer.',
-    }, { width: 24, height: 4 }, p.now(
-      ask.of('max', `${findings('warning')} or ${findings('info')} * 0`, 'check'), '{{check}}'))
-      .mappings(mapping(words.finding))
-      .thresholds(thresholds(colours.none))
-      .noValue('None'));
+      description: 'The checks of the configuration that find something on any node. Normal: none, or only advice. WARNING: the cluster may fail at the next restart or fault. The status page of a node says what to change. Unknown: corosync does not answer on any node.',
+    }, { width: 24, height: 4 },
+    p.now(ask.of('max', `${findings('warning')} or ${findings('info')} * 0`, 'check'), '{{check}}'),
+    p.now(`${ask.of('max', `${ask.series('corosync_config_finding')} or ${is(NONE, votesRead)}`)} == ${NONE}`, '{{cluster}}'))
+      .mappings(mapping(words.finding)));
 }
 
 function exporter(builder: dashboard.DashboardBuilder): void {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // All clusters, sorted by their state, the worst first.
 import * as dashboard from '@grafana/grafana-foundation-sdk/dashboard';
-import { CLUSTER_UID, FLEET_UID, cluster, frame, job } from './frame';
+import { CLUSTER_UID, FLEET_UID, allClusters, frame, job } from './frame';
 import * as p from './panels';
 import { NODE, Questions, is, orNameless } from './promql';
 import { NodeState, Trouble, colours, mapping, thresholds, unknownMapping, verdictMapping, words } from './words';
@@ -9,9 +9,8 @@ import { NodeState, Trouble, colours, mapping, thresholds, unknownMapping, verdi
 const ask = new Questions(['job'], ['job', 'cluster']);
 
 const quorate = ask.series('corosync_quorate');
-const atRisk = `${ask.series('corosync_quorum_at_risk')} == 1`;
+const atRisk = ask.series('corosync_quorum_at_risk');
 const warnings = ask.series('corosync_config_finding', 'severity="warning"');
-const missing = `${ask.members()} == 0`;
 
 const mostOf = (family: string, range: string): string => ask.of('max', ask.newest(`increase(${ask.series(family)}[${range}])`));
 
@@ -19,7 +18,8 @@ const mostOf = (family: string, range: string): string => ask.of('max', ask.newe
 const anyNode = (conditions: string[], ...labels: string[]): string => ask.of('group', ask.newest(conditions.join('\nor '), ...labels));
 
 // Like the alert CorosyncMembershipFlapping: more than three times. increase() extrapolates.
-const flapping = anyNode([`increase(${ask.series('corosync_node_leaves_total')}[30m]) > 3.5`], ...NODE);
+const leaves = ask.of('max', ask.newest(`increase(${ask.series('corosync_node_leaves_total')}[30m])`, ...NODE));
+const TOO_OFTEN = 3.5;
 
 const lessRedundant = anyNode([
   `${ask.series('corosync_node_member')} == 0`,
@@ -39,10 +39,10 @@ const trouble = [
   is(Trouble.NoQuorum, `${ask.of('max', ask.newest(quorate))} == 0`),
   is(Trouble.Unknown, `${ask.by('max', ask.answers())} == 0`),
   is(Trouble.Unknown, anyNode([ask.inDoubt()])),
-  is(Trouble.AtRisk, anyNode([atRisk, `${quorate} == 0`])),
+  is(Trouble.AtRisk, anyNode([`${atRisk} == 1`, `${quorate} == 0`])),
   is(Trouble.Look, lessRedundant),
   is(Trouble.Look, unsafeOrReset),
-  is(Trouble.Look, flapping),
+  is(Trouble.Look, `${leaves} > ${TOO_OFTEN}`),
   `${ask.by('min', ask.answers())} == bool 0`, // Look if a node is silent, otherwise Fine
 ];
 
@@ -65,7 +65,7 @@ export function fleetDashboard(): dashboard.Dashboard {
     uid: FLEET_UID,
     title: 'Corosync / All clusters',
     description: 'All corosync clusters; those with problems come first',
-    variables: [job, cluster],
+    variables: [job, allClusters],
     marksMembership: false,
   }, ask);
   counts(builder);
@@ -74,10 +74,11 @@ export function fleetDashboard(): dashboard.Dashboard {
   return builder.build();
 }
 
+// `expr` must have no result if nothing is known.
 function count(builder: dashboard.DashboardBuilder, title: string, description: string, expr: string, bad: string): void {
   builder.withPanel(p.tiles({ title, description }, { width: 4, height: 4 }, p.now(expr, title))
     .textMode(p.valueOnly)
-    .thresholds(thresholds(colours.good, [1, bad])));
+    .thresholds(thresholds(colours.silent, [0, colours.good], [1, bad])));
 }
 
 function counts(builder: dashboard.DashboardBuilder): void {
@@ -86,23 +87,22 @@ function counts(builder: dashboard.DashboardBuilder): void {
     description: 'Clusters of which an exporter has answered within the last day, and silent ones whose targets have the label cluster.',
   }, { width: 4, height: 4 }, p.now(`count(${ask.by('group', ask.answers())})`, 'clusters'))
     .textMode(p.valueOnly)
-    .colorMode(p.plainNumbers)
-    .noValue('None'));
+    .colorMode(p.plainNumbers));
   count(builder, 'Without quorum',
     'Clusters in which no node is known to have quorum. Normal: 0.',
-    `count(${ask.by('max', ask.answers(is(0, ask.unsettled()), quorate))} == 0) or vector(0)`, colours.bad);
+    `sum(${ask.by('max', ask.answers(is(0, ask.unsettled()), quorate))} == bool 0)`, colours.bad);
   count(builder, 'At risk',
-    'Clusters in which a vote is missing, and the next failure may end quorum. Normal: 0.',
-    `count(${anyNode([atRisk])}) or vector(0)`, colours.warning);
+    'Clusters in which a vote is missing, and the next failure may end quorum. Normal: 0. Unknown: no node reports quorum.',
+    `sum(${ask.of('max', ask.newest(atRisk))})`, colours.warning);
   count(builder, 'Flapping',
     'Clusters with a node that has left more than three times within half an hour. Normal: 0.',
-    `count(${flapping}) or vector(0)`, colours.warning);
+    `sum(${leaves} > bool ${TOO_OFTEN})`, colours.warning);
   count(builder, 'Missing members',
     'Nodes that are not members of their cluster. Normal: 0.',
-    `count(${missing}) or vector(0)`, colours.warning);
+    `sum(${ask.members()} == bool 0)`, colours.warning);
   count(builder, 'Silent nodes',
     'Nodes whose exporter or corosync does not answer. Normal: 0.',
-    `count(${silentNodes()}) or vector(0)`, colours.silent);
+    `count(${silentNodes()}) or 0 * count(${ask.series('corosync_up')})`, colours.silent);
 }
 
 function clusters(builder: dashboard.DashboardBuilder): void {
@@ -135,7 +135,7 @@ function clusters(builder: dashboard.DashboardBuilder): void {
       ask.newest(`${warnings} or ${ask.series('corosync_votequorum_expected_votes')} * 0`, 'check', 'severity'), 'check')),
   ].map((one) => Array.isArray(one) ? one.map(orNameless) : orNameless(one)))
     .sortBy(p.sorted(['State', 'descending'], ['Votes to spare', 'ascending'], ['Cluster', 'ascending']))
-    .noValue('No cluster: does Prometheus scrape corosync-exporter?'));
+    .noValue('Unknown: does Prometheus scrape corosync-exporter?'));
 }
 
 function details(builder: dashboard.DashboardBuilder): void {
@@ -147,8 +147,7 @@ function details(builder: dashboard.DashboardBuilder): void {
       { field: 'cluster', name: 'Cluster', link: TO_CLUSTER },
       { field: 'job', name: 'Job' },
       { field: 'node', name: 'Node' },
-    ], missing)
-      .noValue('None'))
+    ], `${ask.members()} == 0`))
     .withPanel(p.list({
       title: 'Silent nodes',
       description: 'Exporter down: Prometheus gets no answer, so the node may be down, too. Corosync silent: the exporter runs, but corosync does not answer. If the cluster is –, the node has been silent for a day, or has never answered. Normal: none.',
@@ -157,8 +156,7 @@ function details(builder: dashboard.DashboardBuilder): void {
       { field: 'job', name: 'Job' },
       { field: 'instance', name: 'Node' },
       { field: 'Value', name: 'State', words: mapping(words.silence) },
-    ], silentNodes())
-      .noValue('None'))
+    ], silentNodes()))
     .withPanel(p.timeline({
       title: 'Clusters with nodes that are not quorate',
       description: 'Clusters with a node that answers, but is not quorate, or whose quorum is in doubt. In the gaps of a cluster, all its nodes were quorate, or none answered. Normal: only the line "all clusters", without gaps.',
@@ -169,5 +167,5 @@ function details(builder: dashboard.DashboardBuilder): void {
       description: 'From the node with the highest count. Normal: none, and a few if a node restarts.',
     }, { width: 24, height: 8 }, p.over(
       `topk(10, ${mostOf('corosync_membership_changes_total', '$__rate_interval')} > 0)`, '{{cluster}}'))
-      .noValue('None'));
+      .noValue(p.NOTHING));
 }

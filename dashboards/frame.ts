@@ -43,31 +43,34 @@ export function frame({ uid, title, description, variables, marksMembership }: F
 // --- variables ---
 
 function datasource(): Builder<dashboard.VariableModel> {
-  return new dashboard.DatasourceVariableBuilder('datasource').label('Data source').type('prometheus');
+  return new dashboard.DatasourceVariableBuilder('datasource').label('Data source').type('prometheus')
+    .current({ text: 'default', value: 'default' }); // otherwise, Grafana takes the first by name
 }
 
-export const job = query('job', ...labelOf('job', jobs()));
-export const cluster = query('cluster', ...labelOf('cluster', targets('.*')));
-export const instance = query('instance', ...labelOf('instance', targets('$cluster')));
+// For "All" jobs and instances, Grafana lists those that the variable has found. So `up` is only that of exporters,
+// and the instances are those of the chosen clusters.
+export const job = query('job', ...labelOf('job', jobs())).includeAll(true);
+export const instance = query('instance', ...labelOf('instance', targets('$cluster'))).includeAll(true);
+
+// Grafana opens on "All" if a variable offers it, and otherwise on the first value.
+export const firstCluster = query('cluster', ...labelOf('cluster', targets('.*'))).includeAll(false);
+export const allClusters = query('cluster', ...labelOf('cluster', targets('.*'))).includeAll(true)
+  .allValue('.*'); // a cluster may have no name
 
 // The query for the values of a label, and the regular expression that extracts them from the result.
 function labelOf(label: string, vector: string): [string, string] {
   return [`query_result(group by (${label}) (${vector}))`, `/${label}="([^"]+)"/`];
 }
 
-function query(name: 'job' | 'cluster' | 'instance', question: string, regex: string): Builder<dashboard.VariableModel> {
-  const variable = new dashboard.QueryVariableBuilder(name)
+function query(name: 'job' | 'cluster' | 'instance', question: string, regex: string): dashboard.QueryVariableBuilder {
+  return new dashboard.QueryVariableBuilder(name)
     .label(name.charAt(0).toUpperCase() + name.slice(1))
     .datasource(DATASOURCE)
     .query(question)
     .regex(regex)
     .refresh(dashboard.VariableRefresh.OnTimeRangeChanged)
     .sort(dashboard.VariableSort.AlphabeticalAsc)
-    .multi(true)
-    .includeAll(true);
-  // For "All" jobs and instances, Grafana lists those that the variable has found. So `up` is only that of exporters,
-  // and the instances are those of the chosen clusters.
-  return name === 'cluster' ? variable.allValue('.*') : variable; // a cluster may have no name
+    .multi(true); // only then does Grafana escape a value for a regular expression
 }
 
 // --- annotations ---

@@ -61,6 +61,9 @@ function only(names: string[]): dashboard.DataTransformerConfig {
 
 // --- panels ---
 
+// For an empty list, which does not show whether anything is known. The tiles tell that.
+export const NOTHING = 'Nothing reported';
+
 export const plainNumbers = common.BigValueColorMode.None;
 export const belowEachOther = common.VizOrientation.Horizontal;
 export const valueOnly = common.BigValueTextMode.Value;
@@ -98,7 +101,7 @@ function base<B extends Common<B>>(panel: B, text: Text, place: Place, queries: 
     .height(place.height);
 }
 
-// One large value, or one tile for each series.
+// One large value, or one tile for each series. Without a result, Grafana takes the colour of the lowest threshold.
 export function tiles(text: Text, place: Place, ...queries: Query[]): stat.PanelBuilder {
   return base(new stat.PanelBuilder(), text, place, queries)
     .unit('short')
@@ -108,7 +111,8 @@ export function tiles(text: Text, place: Place, ...queries: Query[]): stat.Panel
     .textMode(common.BigValueTextMode.ValueAndName)
     .reduceOptions(new common.ReduceDataOptionsBuilder().calcs(['lastNotNull']).values(false))
     .colorScheme(coloured(dashboard.FieldColorModeId.Thresholds))
-    .thresholds(thresholds(colours.good));
+    .thresholds(thresholds(colours.silent))
+    .noValue('Unknown');
 }
 
 // One tile for each cluster, with the highest result of the queries.
@@ -187,7 +191,7 @@ export function bars(text: Text, place: Place, ...queries: DataqueryBuilder[]): 
 export interface Column {
   field: string;
   name?: string; // default: the name of the field
-  unit?: string;
+  unit?: string; // default for a label: string, because Grafana would show the name 007 as 7
   decimals?: number;
   width?: number;
   words?: dashboard.ValueMapping[];
@@ -204,7 +208,8 @@ export function list(text: Text, place: Place, columns: Column[], ...expressions
     .showHeader(true)
     .cellHeight(common.TableCellHeight.Sm)
     .colorScheme(coloured(dashboard.FieldColorModeId.Thresholds))
-    .thresholds(thresholds('text'));
+    .thresholds(thresholds('text'))
+    .noValue(NOTHING);
   if (expressions.length > 1) {
     panel.withTransformation(merge);
   }
@@ -229,12 +234,12 @@ export function list(text: Text, place: Place, columns: Column[], ...expressions
   return panel;
 }
 
-function properties({ name, unit, decimals, width, words, steps, link }: Column): dashboard.DynamicConfigValue[] {
+function properties({ field, name, unit, decimals, width, words, steps, link }: Column): dashboard.DynamicConfigValue[] {
   const cell = { type: common.TableCellDisplayMode.ColorBackground, mode: common.TableCellBackgroundDisplayMode.Basic };
   const all: [string, unknown][] = [
     ['displayName', name],
     ['noValue', '–'], // otherwise, Grafana fills empty cells with the text for an empty table
-    ['unit', unit],
+    ['unit', unit ?? (field.startsWith('Value') ? undefined : 'string')],
     ['decimals', decimals],
     ['custom.width', width],
     ['mappings', words],

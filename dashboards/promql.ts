@@ -170,6 +170,11 @@ export function is(value: number, vector: string): string {
   return value === 0 ? zero : `${zero} ${value < 0 ? '-' : '+'} ${Math.abs(value)}`;
 }
 
+// Adds the label `address`: the instance, with the exporter's default port if it has none.
+export function withAddress(vector: string): string {
+  return `label_replace(label_join(${vector}, "address", "", "instance"), "address", "$1:10056", "address", "([^:]+|.*])")`;
+}
+
 // For queries whose rows Grafana merges: it would merge a row without the label `cluster` into those of all clusters.
 export function orNameless(vector: string): string {
   return `label_replace(${vector}, "cluster", "(no name)", "cluster", "")`;

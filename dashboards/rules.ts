@@ -74,6 +74,11 @@ function variablesOf(dashboard: model.Dashboard): model.VariableModel[] {
 // What Grafana inserts for "All"; without a value, it lists all values.
 const ALL = new Map([['cluster', '.*']]);
 
+// Grafana opens on "All" if it is offered. The legends of a dashboard that lists nodes do not name their cluster.
+function opensOnAll(name: string, names: string[]): boolean {
+  return name !== 'cluster' || !names.includes('instance');
+}
+
 function variableFaults(dashboard: model.Dashboard, families: Families): string[] {
   const variables = variablesOf(dashboard);
   const names = variables.map(({ name }) => name);
@@ -81,12 +86,14 @@ function variableFaults(dashboard: model.Dashboard, families: Families): string[
   return [
     ...unless(source?.name === 'datasource' && source.type === 'datasource' && source.query === 'prometheus',
       'the first variable is not the datasource'),
+    ...unless(source?.current?.value === 'default' && source.current.text === 'default', 'does not open on the default data source'),
     ...['job', 'cluster'].flatMap((name) => unless(names.includes(name), `no variable ${name}`)),
     ...variables.slice(1).flatMap((variable) => [
       ...unless(variable.type === 'query', 'is no query'),
       ...unless(variable.datasource?.uid === '${datasource}', 'asks another data source'),
-      ...unless(variable.multi === true && variable.includeAll === true, 'does not take several'),
-      ...unless(variable.allValue === ALL.get(variable.name), `All is ${variable.allValue}`),
+      ...unless(variable.multi === true, 'does not take several'),
+      ...unless(variable.includeAll === opensOnAll(variable.name, names), 'opens on the wrong choice'),
+      ...unless(variable.allValue === (variable.includeAll ? ALL.get(variable.name) : undefined), `All is ${variable.allValue}`),
       ...unless(variable.refresh === 2, 'is not refreshed with the time range'),
       ...unless(variable.label?.toLowerCase() === variable.name, 'has another label'),
       ...variableQueryFaults(variable, dashboard, families),
@@ -156,6 +163,7 @@ function panelFaults(panel: model.Panel, dashboard: model.Dashboard, families: F
     ...unless(targets.length > 0, 'asks nothing'),
     ...unitsOf(panel).filter((unit) => !UNITS.includes(unit)).map((unit) => `unknown unit ${unit}`),
     ...unless(panel.fieldConfig.defaults.unit !== undefined, 'no unit'),
+    ...labelsAsNumbers(panel).map((label) => `would show the ${label} 007 as 7`),
     ...unless(panel.type !== 'state-timeline' || panel.fieldConfig.defaults.color?.mode !== 'thresholds',
       'with colours from thresholds, Grafana ignores the texts of the states'),
     ...unless(new Set(targets.map(({ refId }) => refId)).size === targets.length, 'two questions have the same letter'),
@@ -164,6 +172,14 @@ function panelFaults(panel: model.Panel, dashboard: model.Dashboard, families: F
       ...expressionFaults(target.expr, selectorsOf(dashboard), dashboard, families),
     ].map((fault) => `${target.refId}: ${fault}`)),
   ];
+}
+
+// The columns of a table that are labels, and lack the unit `string`.
+function labelsAsNumbers(panel: model.Panel): string[] {
+  return (panel.type === 'table' ? panel.fieldConfig.overrides : [])
+    .filter(({ properties }) => !properties.some(({ id, value }) => id === 'unit' && value === 'string'))
+    .map(({ matcher }) => String(matcher.options))
+    .filter((field) => !field.startsWith('Value'));
 }
 
 function unitsOf(panel: model.Panel): string[] {

@@ -33,6 +33,9 @@ export const Trouble = {
   Split: 5,
 } as const;
 
+// The value of a query that knows that there is none of something. An empty result always means "unknown".
+export const NONE = -2;
+
 export const colours = {
   good: '#0072B2',
   notice: '#56B4E9',
@@ -66,6 +69,7 @@ export const words = {
     [1, 'Member', colours.good],
     [0, 'MISSING', colours.bad],
     [-1, 'Unknown', colours.silent],
+    [NONE, 'None', colours.good],
   ],
   mayStop: [
     [1, 'May stop', colours.good],
@@ -74,6 +78,7 @@ export const words = {
   link: [
     [1, 'Connected', colours.good],
     [0, 'DOWN', colours.bad],
+    [NONE, 'No links: udp, udpu and corosync 2.4 have none', colours.none],
   ],
   ring: [
     [-1, 'None', colours.none],
@@ -102,8 +107,14 @@ export const words = {
   finding: [
     [1, 'WARNING', colours.warning],
     [0, 'Advice', colours.notice],
+    [NONE, 'None', colours.none],
   ],
-  on: [[1, 'On', colours.notice]],
+  on: [
+    [1, 'On', colours.notice],
+    [NONE, 'None', colours.good],
+  ],
+  change: [[NONE, 'None seen', colours.none]],
+  deviceVotes: [[NONE, 'No device', colours.none]],
   trouble: [
     [Trouble.Split, 'Split brain', colours.bad],
     [Trouble.NoQuorum, 'No quorum', colours.bad],

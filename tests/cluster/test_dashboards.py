@@ -14,12 +14,14 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 import case
 import lab
 import resets
+import tiles
 from prometheus import Prometheus
 from waiting import wait_until
 
 DASHBOARDS = pathlib.Path(__file__).resolve().parents[2] / 'dashboards'
 
-# The same nodes twice: without and with a label for the cluster. And another program, which is down.
+# The same nodes twice: the second job has a label for the cluster, and no port in `instance`. And another program,
+# which is down.
 CONF = '''
 global:
   scrape_interval: 1s
@@ -32,17 +34,28 @@ scrape_configs:
     static_configs:
       - targets: [{targets}]
         labels: {{{labels} cluster: site-a}}
+    relabel_configs:
+      - {{source_labels: [__address__], regex: '(.*):.*', target_label: instance}}
   - job_name: other
     static_configs:
       - targets: ['127.0.0.1:1']
         labels: {{cluster: site-a}}
+'''
+NO_EXPORTER = '''
+global:
+  scrape_interval: 1s
+scrape_configs:
+  - job_name: prometheus
+    static_configs:
+      - targets: ['127.0.0.1:9090', '127.0.0.1:1']
 '''
 PORT = case.FIRST_PORT + 10
 CLUSTERS = {('corosync', 'lab'), ('labelled', 'site-a')}
 
 # The queries that have no result in this test, and the reason.
 UNANSWERED = {
-    ('Corosync / Cluster', 'Votes of the quorum device', 'A'): 'the lab has no quorum device',
+    ('Corosync / Cluster', 'Links to each node', 'B'): 'UnsettledTest has udpu',
+    ('Corosync / Cluster', 'Options of votequorum', 'B'): 'UnsettledTest has no options',
     ('Corosync / Cluster', 'Versions and settings', 'I'): 'corosync has not reloaded its configuration',
     ('Corosync / Cluster', 'Is the cluster quorate?', 'A1'): 'SplitTest has the split',
     ('Corosync / All clusters', 'Clusters, worst first', 'A1'): 'SplitTest has the split',
@@ -77,12 +90,13 @@ class Question:
         return re.sub(r'\$([a-z_]+)', lambda match: values[match[1]], self.expression)
 
 
+def dashboards():
+    return [json.loads(path.read_text()) for path in sorted(DASHBOARDS.glob('corosync-*.json'))]
+
+
 def questions():
     """All queries of the dashboards: of panels, annotations and variables."""
-    for path in sorted(DASHBOARDS.glob('*.json')):
-        dashboard = json.loads(path.read_text())
-        if 'panels' not in dashboard:
-            continue
+    for dashboard in dashboards():
         title = dashboard['title']
         for panel in dashboard['panels']:
             for number, target in enumerate(panel.get('targets', [])):
@@ -164,6 +178,36 @@ class DashboardsCase(case.ClusterCase):
         highest = {tuple(labels): value for value, labels in results}
         return [(dict(labels), value) for labels, value in highest.items()]
 
+    def _tiles(self, cluster):
+        """What each tile of both dashboards shows: {title: {(text, colour)}}."""
+        variables, found = self._variables(cluster), {}
+        for dashboard in dashboards():
+            for panel in (panel for panel in dashboard['panels'] if panel['type'] == 'stat'):
+                results = [(labels, value) for target in panel['targets'] for labels, value in self._ask(
+                    Question('', '', '', target['expr'], frozenset()), variables)]
+                if 'transformations' in panel:  # the highest of the cluster
+                    results = sorted(results, key=lambda result: result[1])[-1:]
+                found[panel['title']] = {tiles.shown(panel, value) for _, value in results or [({}, None)]}
+        return found
+
+    def _expect_texts(self, texts):
+        def says():
+            found = self._tiles('lab')
+            self.assertEqual({title: {text for text, _ in found[title]} for title in texts}, texts)
+            return found
+        return wait_until(says, case.READ_SECONDS + SCRAPED_SECONDS, f'the tiles show {texts}', pause=0.5)
+
+    def _assert_nothing_looks_good(self, cluster, known=()):
+        """Each tile says Unknown, except for these."""
+        found = self._tiles(cluster)
+        self.assertEqual(len(found), 18)
+        for title, looks in found.items():
+            for text, colour in looks:
+                with self.subTest(title):
+                    self.assertNotEqual(colour, tiles.GOOD)
+                    if title not in known:
+                        self.assertEqual((text.partition(':')[0], colour), ('Unknown', tiles.UNKNOWN))
+
     def _count(self, tile):
         return sum(value for _, value in self._now(tile, 'A', 'Corosync / All clusters'))
 
@@ -235,6 +279,7 @@ class DashboardsTest(DashboardsCase):
         wait_until(lambda: self._silent_nodes() == set(), 15, 'Prometheus scrapes all nodes')
         self._expect(missing=set(), verdict=1, spare=1, state='Fine')
         self._expect_may_stop({'node1': 1, 'node2': 1, 'node3': 1})
+        self._expect_texts({'Options of votequorum': {'On'}, 'Findings': {'None'}})
 
         self.lab.cut(3, 1)
         self._expect(missing=set(), verdict=1, spare=1, state='Check')
@@ -245,6 +290,8 @@ class DashboardsTest(DashboardsCase):
         self._expect(missing={'node3'}, verdict=1, spare=0, state='At risk')
         wait_until(lambda: self._silent_nodes() == {3}, case.NOTICE_SECONDS, 'node 3 is silent')
         self._expect_may_stop({'node1': 0, 'node2': 0})
+        self._expect_texts({'Missing nodes': {'MISSING'}, 'Without quorum': {'0'}, 'At risk': {'1'},
+                            'Missing members': {'1'}, 'Silent nodes': {'1'}})
 
         self.lab.kill(2)
         self._expect(missing={'node2', 'node3'}, verdict=0, spare=-1, state='No quorum')
@@ -279,6 +326,7 @@ class DashboardsTest(DashboardsCase):
                    'the table counts the warning')
         self.assertEqual(self._now('Findings', 'A', cluster='lab'),
                          [({'cluster': 'lab', 'check': 'slower_than_watchdog'}, 1)])
+        self._expect_texts({'Findings': {'WARNING'}})
 
         # Without its exporter, a node is silent, but still a member.
         self.exporters[3].stop()
@@ -288,6 +336,7 @@ class DashboardsTest(DashboardsCase):
         for node in (1, 2):
             self.exporters[node].stop()
         self._expect(missing=None, verdict=-1, spare=None, state='Unknown')
+        self._assert_nothing_looks_good('lab', known={'Clusters', 'Without quorum', 'Silent nodes', 'State of each node'})
 
         self._assert_every_question_was_answered()
 
@@ -330,9 +379,35 @@ class UnsettledTest(DashboardsCase):
 
     CONF = {'totem': lab.UDPU}
 
+    def test_a_prometheus_without_exporters_shows_nothing_as_good(self):
+        self.questions = {(question.dashboard, question.panel, question.ref): question for question in questions()}
+        self.start = time.time()
+        self.prometheus = Prometheus.inside(self.lab, 1, self.home, NO_EXPORTER)
+        self.addCleanup(self.prometheus.stop)
+        wait_until(lambda: sorted(value for _, value in self.prometheus.now('up') or []) == [0, 1], 30,
+                   'Prometheus has scraped both targets')
+        # A variable without values is empty, and "All" clusters are .*
+        for cluster in ('', '.*'):
+            self._assert_nothing_looks_good(cluster)
+            variables = self._variables(cluster)
+            self.assertEqual([key for key, question in self.questions.items() if self._ask(question, variables)], [])
+        for panel in (panel for dashboard in dashboards() for panel in dashboard['panels'] if 'fieldConfig' in panel):
+            self.assertNotRegex(panel['fieldConfig']['defaults'].get('noValue', ''), r'^No(ne)?\b', panel['title'])
+
     def test_a_quorum_that_is_out_of_date_is_not_green(self):
         self._start()
         self._expect(missing=set(), verdict=1, spare=1, state='Fine')
+        zeros = dict.fromkeys(('Without quorum', 'At risk', 'Flapping', 'Missing members', 'Silent nodes'), {'0'})
+        found = self._expect_texts(zeros | {
+            'Missing nodes': {'None'}, 'Options of votequorum': {'None'}, 'Last change': {'None seen'},
+            'Votes of the quorum device': {'No device'}})
+        self.assertEqual({colour for title in (*zeros, 'Missing nodes') for _, colour in found[title]}, {tiles.GOOD})
+        links, = (panel for panel in dashboards()[0]['panels'] if panel['title'] == 'Links to each node')
+        (_, value), = self._now(links['title'], 'A', cluster='lab') + self._now(links['title'], 'B', cluster='lab')
+        self.assertRegex(links['fieldConfig']['defaults']['mappings'][0]['options'][f'{value:g}']['text'], 'No links.*udpu')
+        for cluster, port in (('lab', PORT), ('site-a', 10056)):
+            self.assertEqual({labels['address'] for labels, _ in self._now('State of each node', 'A', cluster=cluster)},
+                             {f'{_address(node)}:{port}' for node in self.lab.nodes})
         self.lab.block(3)
         self._expect(missing={'node3'}, verdict=2, spare=0, state='Unknown', seconds=UNSETTLED_SECONDS)
         self._expect_node_states({1: 1, 2: 1, 3: 6})
