@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Basic alerts. Load this file instead of corosync.recording.rules.yml and corosync.alerts.rules.yml, never beside them.
 #
-# Each expression reads only the exporter's metrics, so you can also paste it into any other tool.
+# Each expression reads only the exporter's metrics. Grafana's defaults do not fit them: see "Alerts in Grafana" in README.md.
+# Grafana tells alerts apart by the metric's name, too. `0 +` removes it where it would change.
+# reReplaceAll adds the exporter's default port to a link if `instance` has none.
 # Where two rules have one name, the label `scope` tells them apart. README.md states the limits.
 # If two clusters in one job have the same name in corosync.conf, give their targets the label `cluster`.
 groups:
@@ -12,7 +14,7 @@ groups:
         expr: |
           # The loss may lie between two evaluations.
           max_over_time(corosync_quorum_overdue_seconds[75s]) > 30
-          or up and (
+          or 0 + up and (
             last_over_time(corosync_quorum_overdue_seconds[1d]) > 30
             # After a boot without quorum, it counts from the start again.
             or last_over_time(corosync_quorum_overdue_seconds[1d]) > 0
@@ -30,7 +32,7 @@ groups:
       # This node shows no quorum, and no other node of its cluster does. A cluster without a quorum provider needs none.
       - alert: CorosyncQuorumLost
         expr: |
-          (up == 0 or corosync_up == 0 or corosync_quorate == 0)
+          0 + (up == 0 or corosync_up == 0 or corosync_quorate == 0)
           and on (job, cluster, instance) last_over_time(corosync_cluster_info[1d])
           unless on (job, cluster, instance) (
             last_over_time(corosync_cluster_info[1d]) and on (job, cluster, cluster_name) (
@@ -64,7 +66,7 @@ groups:
         annotations:
           summary: A node lost quorum and has it again.
           description: "{{ $labels.instance }} lost quorum within the last ten minutes. Its status page shows which nodes left, and when."
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncquorumlostbriefly
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncquorumlostbriefly
 
       # If corosync ends on most nodes at once, none of them sees the loss.
       - alert: CorosyncQuorumLostBriefly
@@ -128,7 +130,7 @@ groups:
           description: >-
             {{ $labels.instance }} has quorum, but the next failure may cost it.
             Postpone reboots, and bring back the votes that corosync-quorumtool -s lacks.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncquorumatrisk
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncquorumatrisk
 
       - alert: CorosyncDown
         expr: corosync_down_seconds > 120
@@ -137,7 +139,7 @@ groups:
         annotations:
           summary: Corosync is not running on a node, or accepts no connection.
           description: "Corosync on {{ $labels.instance }} is stopped or has crashed. See systemctl status corosync."
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncdown
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncdown
 
       # A sync with a quorum device may take 30 s.
       - alert: CorosyncHung
@@ -149,7 +151,7 @@ groups:
           description: >-
             Corosync on {{ $labels.instance }} hangs. Its services may still run while other nodes start them, too.
             Check on another node whether it was fenced.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosynchung
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynchung
 
       # If the name of your job does not contain `corosync`, write it here.
       - alert: CorosyncExporterDown
@@ -173,7 +175,7 @@ groups:
         annotations:
           summary: The exporter cannot connect to corosync, so the quorum of its node is not monitored.
           description: "The exporter on {{ $labels.instance }} cannot connect to corosync ({{ $labels.reason }}). Its log says what to do."
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncreadingfails
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncreadingfails
 
       - alert: CorosyncHostReset
         expr: abs(corosync_exporter_time_seconds - corosync_host_last_reset_detected_timestamp_seconds) < 3600
@@ -182,4 +184,4 @@ groups:
         annotations:
           summary: A machine stopped without a shutdown, and has booted again.
           description: "{{ $labels.instance }} booted within the last hour, after a reset. Read what it saw in /api/v1/report on its exporter."
-          runbook_url: http://{{ $labels.instance }}/runbook#corosynchostreset
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynchostreset

@@ -17,6 +17,7 @@
 #   of rules. In Prometheus, the shortcut changes nothing.
 # - `1 + 0 * x` is 1 wherever x exists. VictoriaMetrics's sgn(x) also gives a result where x has ended.
 # - A series `…:open` remembers a fault through its own last value, also across a restart. It ends with one 0.
+# - reReplaceAll adds the exporter's default port to a link if `instance` has none.
 groups:
   - name: corosync-quorum
     rules:
@@ -208,7 +209,7 @@ groups:
           description: >-
             {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) has had no quorum since {{ $value | humanizeTimestamp }} or earlier.
             Check its links with corosync-cfgtool -s. Do not lower its expected votes.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncquorumlost
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncquorumlost
 
       # Quorum came back within the last ten minutes, and neither alert above has reported its loss.
       - alert: CorosyncQuorumLostBriefly
@@ -229,7 +230,7 @@ groups:
           description: >-
             {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) lost quorum within the last minutes and has it again.
             Its status page shows which nodes left, and when.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncquorumlostbriefly
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncquorumlostbriefly
 
       # After its start, corosync has no quorum until it has found the others.
       - alert: CorosyncQuorumLostBriefly
@@ -247,7 +248,7 @@ groups:
           description: >-
             {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) had no quorum while corosync restarted.
             If the restart was planned, there is nothing to do.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncquorumlostbriefly
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncquorumlostbriefly
 
       - alert: CorosyncQuorumAtRisk
         expr: group by (job, cluster, kept_labels) (instance:corosync_target:info and on (job, instance) corosync_quorum_at_risk == 1)
@@ -274,7 +275,7 @@ groups:
           description: >-
             {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) has waited for all votes for five minutes (wait_for_all).
             Start the nodes that corosync-quorumtool -s does not list.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncwaitingforall
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncwaitingforall
 
   - name: corosync-split-brain
     rules:
@@ -372,7 +373,7 @@ groups:
           description: >-
             Corosync on {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) is stopped or has crashed.
             See systemctl status corosync.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncdown
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncdown
 
       # A sync with a quorum device may take 30 s.
       - alert: CorosyncHung
@@ -387,7 +388,7 @@ groups:
           description: >-
             Corosync on {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) hangs. Its services may still run while other nodes start them, too.
             Check on another node whether it was fenced.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosynchung
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynchung
 
       - alert: CorosyncWebConfigRejected
         expr: corosync_exporter_web_config_last_reload_successful{job!=""} == 0
@@ -399,7 +400,7 @@ groups:
           description: >-
             The exporter on {{ $labels.instance }} rejected the new --web.config.file or a certificate.
             Correct the file that its log names.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncwebconfigrejected
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncwebconfigrejected
 
       - alert: CorosyncClusterNameShared
         expr: |
@@ -463,7 +464,7 @@ groups:
           description: >-
             Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} reported an error when it last reloaded corosync.conf.
             Do not restart it. Correct what its log names, and reload.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncreloadfailed
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncreloadfailed
 
       - alert: CorosyncConfigVersionsDiffer
         expr: |
@@ -640,7 +641,7 @@ groups:
             {{- else if eq $labels.quorum "held" }}It had quorum at its last entry.
             {{- else }}It is unknown whether it had quorum.{{ end }}
             Read what it saw in /api/v1/report on its exporter.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosynchostreset
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynchostreset
 
       # Each further reset is a new alert, because the label `resets` counts them. The machine may not stay up for long.
       - alert: CorosyncHostReset
@@ -661,7 +662,7 @@ groups:
             {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) has stopped without a shutdown {{ $value }} times in a row.
             {{ if $labels.by }}The last time, its watchdog reset it. {{ end -}}
             Keep it out of the cluster, and read /api/v1/report on its exporter.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosynchostreset
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynchostreset
 
       - alert: CorosyncStorageFails
         expr: |
@@ -675,7 +676,7 @@ groups:
           description: >-
             For five minutes, the record on {{ $labels.instance }} of cluster {{ $labels.cluster }} has not reached the disk in time, or not at all.
             Check whether that disk is full, read-only or stalled.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncstoragefails
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncstoragefails
 
   - name: corosync-membership
     rules:
@@ -742,7 +743,7 @@ groups:
           description: >-
             {{ $labels.instance }} of cluster {{ $labels.cluster }} reaches {{ $labels.node }} only over link {{ $labels.link }}.
             Leave that network alone, and repair what corosync-cfgtool -n shows as down.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosynclastlink
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynclastlink
 
       - alert: CorosyncLinkDown
         expr: corosync_member_link_down * on (job, instance) group_left (cluster) instance:corosync_cluster:info
@@ -754,7 +755,7 @@ groups:
           description: >-
             {{ $labels.instance }} of cluster {{ $labels.cluster }} has lost link {{ $labels.link }} to {{ $labels.node }}.
             Check its cable, interface and firewall on both ends.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosynclinkdown
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynclinkdown
 
       # Nodes whose corosync has lately exited because of an older config_version. Each time, their links failed.
       - record: node:corosync_config_outdated:recent
@@ -778,7 +779,7 @@ groups:
           description: >-
             Link {{ $labels.link }} from {{ $labels.instance }} of cluster {{ $labels.cluster }} to {{ $labels.node }} went down about {{ $value | printf "%.0f" }} times in half an hour.
             Look for errors with ip -s link on both ends.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosynclinkflapping
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynclinkflapping
 
   - name: corosync-totem
     rules:
@@ -810,7 +811,7 @@ groups:
           description: >-
             Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} lost the token about {{ $value | printf "%.0f" }} times in half an hour.
             Look on the status pages for links that flap, and for pauses.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosynctokenlosses
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynctokenlosses
 
       # Corosync reports a pause from about half of the token timeout on.
       - alert: CorosyncSchedulingPauses
@@ -827,7 +828,7 @@ groups:
           description: >-
             Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} got no CPU time for {{ $value | humanizeDuration }} within the last 15 minutes.
             Look for a snapshot, a migration or swapping at that time.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncschedulingpauses
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncschedulingpauses
 
       - alert: CorosyncNetworkFault
         expr: (corosync_totem_network_fault == 1) * on (job, instance) group_left (cluster) instance:corosync_cluster:info
@@ -839,7 +840,7 @@ groups:
           description: >-
             Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} reports a broken network.
             Check that its firewall passes the UDP ports 5405 and up.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncnetworkfault
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncnetworkfault
 
       # For how long a client has read nothing, if longer than Pacemaker's daemons do while they start on a slow machine.
       - record: instance:corosync_ipc_unread:seconds
@@ -858,7 +859,7 @@ groups:
           description: >-
             A client of corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} has read none of its messages for {{ $value | humanizeDuration }}.
             Stop no other node, and find out why that process hangs.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncclientstuck
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncclientstuck
 
       # A client that reads too slowly, or one beside an older exporter.
       - alert: CorosyncClientStuck
@@ -873,7 +874,7 @@ groups:
           description: >-
             Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} holds {{ $value | printf "%.0f" }} messages for {{ $labels.process }}.
             Find out why that process hangs, and watch corosync's memory.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncclientstuck
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncclientstuck
 
   # These wait for five minutes or more, and read many series, so once a minute is enough.
   - name: corosync-slow
@@ -923,7 +924,7 @@ groups:
             {{- else if eq $labels.reason "descriptors" }}The exporter on {{ $labels.instance }} or its corosync has no file descriptors left.
             {{- else if eq $labels.reason "version" }}Corosync on {{ $labels.instance }} is too old for the exporter.
             {{- else }}Corosync refuses the exporter on {{ $labels.instance }}.{{ end }} Its log says what to do.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncreadingfails
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncreadingfails
 
       - alert: CorosyncTargetListedTwice
         expr: |
@@ -935,7 +936,7 @@ groups:
         annotations:
           summary: Prometheus has an exporter twice, with different labels, so most alerts ignore it.
           description: "{{ $labels.instance }} occurs {{ $value }} times in the targets of job {{ $labels.job }}. Remove the wrong entry."
-          runbook_url: http://{{ $labels.instance }}/runbook#corosynctargetlistedtwice
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynctargetlistedtwice
 
       # Below 2 ms, no usual token timeout is in danger.
       - alert: CorosyncLinkLatencyHigh
@@ -953,7 +954,7 @@ groups:
           description: >-
             Link {{ $labels.link }} from {{ $labels.instance }} of cluster {{ $labels.cluster }} to {{ $labels.node }} takes {{ $value | humanizeDuration }}, more than three times as long as before.
             Check whether backups, storage or migrations share it.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosynclinklatencyhigh
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynclinklatencyhigh
 
       # The MTU from node `from` to node `node_id`.
       - record: link:corosync_link_mtu_bytes:connected
@@ -985,7 +986,7 @@ groups:
           description: >-
             Link {{ $labels.link }} from {{ $labels.instance }} of cluster {{ $labels.cluster }} to {{ $labels.node }} has an MTU of {{ $value }} bytes.
             Compare the MTU of its interfaces and switch ports.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosynclinkmtulow
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynclinkmtulow
 
       # More than 1 % of the sent and received messages, as on the status page, because a node also resends those of
       # others. And at least six a minute, because an idle cluster sends few.
@@ -1008,4 +1009,4 @@ groups:
           description: >-
             Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} resends {{ $value | printf "%.1f" }} messages a second.
             Look for lost packets with ping -s 1400 between the nodes.
-          runbook_url: http://{{ $labels.instance }}/runbook#corosyncretransmits
+          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncretransmits

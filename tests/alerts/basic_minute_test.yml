@@ -75,3 +75,15 @@ tests:
       - expr: sum(count_over_time(ALERTS{severity="critical", alertstate="firing"}[1h])) or vector(0)
         eval_time: 10m
         exp_samples: [{labels: "{}", value: 4}]
+
+  - name: corosync ends on the only node, and then the node goes off
+    interval: 15s
+    input_series:
+      - {series: 'up{job="corosync", instance="a:1"}', values: 1x23 0x20}
+      - {series: 'corosync_up{job="corosync", instance="a:1"}', values: 1x8 0x14 stale}
+      - {series: 'corosync_cluster_info{job="corosync", instance="a:1", cluster_name="east"}', values: 1x23 stale}
+    promql_expr_test:
+      # From 5m to 10m, without a gap at 6m.
+      - expr: sum(count_over_time(ALERTS{severity="critical", alertstate="firing"}[1h])) or vector(0)
+        eval_time: 10m
+        exp_samples: [{labels: "{}", value: 6}]

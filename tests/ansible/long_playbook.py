@@ -137,12 +137,15 @@ class PlaybookTest(unittest.TestCase):
         lines = self.monitor.path(CONFIG).read_bytes().replace(b'rule_files: []', b'rule_files:').splitlines(True)
         output = self.assert_changes_once(
             self.machines, corosync_prometheus_keep_labels=['env', 'dc'], corosync_prometheus_scrape_options={
-                'relabel_configs': [{'target_label': name, 'replacement': f'my-{name}'} for name in ('env', 'dc')]})
+                'relabel_configs': [{'target_label': name, 'replacement': f'my-{name}'}
+                                    for name in ('env', 'dc', 'severity')]})
         new_lines = self.monitor.path(CONFIG).read_bytes().splitlines(True)
         self.assertEqual([line for line in new_lines if line in lines], lines)
         self.assertEqual({line[-2:] for line in new_lines}, {b'\r\n'})
         self.assertEqual(self.monitor.read('stat', '--format=%G %a', CONFIG), 'prometheus 640')
         self.wait_for_targets('corosync', 'http', 10056)
+        self.assertNotIn('severity', {name for target in self.network.prometheus('targets')['activeTargets']
+                                      for name in target['labels']})
         for name in ('node1', 'node2'):
             self.network.cut(name)
             self.addCleanup(self.network.heal, name)
@@ -168,7 +171,7 @@ class PlaybookTest(unittest.TestCase):
                         "sed -i '$d' /etc/default/prometheus && systemctl restart prometheus")
         self.monitor.run('systemctl', 'restart', 'prometheus')
         self.assertIn('does not show the runbook', self.assert_changes(['monitor'], '--limit=monitor'))
-        wait_until(lambda: 'http://{{ $labels.instance }}/runbook#corosyncdown' in self.links(), 60, 'the new links')
+        wait_until(lambda: '$labels.instance }}/runbook#corosyncdown' in str(self.links()), 60, 'the new links')
 
     def test_2b_what_was_set_up_by_hand_stays_and_nothing_restarts(self):
         self.addCleanup(self.monitor.path(CONFIG).write_bytes, self.monitor.path(CONFIG).read_bytes())

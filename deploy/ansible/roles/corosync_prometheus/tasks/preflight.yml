@@ -67,7 +67,7 @@
   ansible.builtin.set_fact:
     _corosync_prometheus_edit: >-
       {{ _corosync_prometheus_present.content | b64decode | corosync_prometheus_edit(
-           corosync_prometheus_config_file | dirname, _corosync_prometheus_job | combine(corosync_prometheus_scrape_options),
+           corosync_prometheus_config_file | dirname, _corosync_prometheus_job | combine(_corosync_prometheus_options),
            lookup('template', 'targets.yml.j2') | from_yaml,
            _corosync_prometheus_loaded_files, _corosync_prometheus_basic.stdout_lines,
            _corosync_prometheus_copies.results | map(attribute='stat.checksum', default='') | list

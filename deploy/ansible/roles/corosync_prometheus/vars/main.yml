@@ -8,6 +8,14 @@ _corosync_prometheus_job:
   scrape_interval: 15s
   file_sd_configs:
     - files: [corosync/targets.yml]
+# The targets' labels must not replace those of the exporter, so this follows the user's own steps.
+_corosync_prometheus_label_drop:
+  action: labeldrop
+  regex: "call|check|cipher|cluster_name|code|error|flag|kind|link|message|node|node_id|phase\
+    |process|quorum|reason|remote_address|revision|ring|severity|source|transport|version"
+_corosync_prometheus_options: >-
+  {{ corosync_prometheus_scrape_options | combine({'relabel_configs':
+       corosync_prometheus_scrape_options.relabel_configs | default([], true) + [_corosync_prometheus_label_drop]}) }}
 _corosync_prometheus_console: /consoles/corosync-runbook.html
 # Prometheus's --web.external-url, as the runbook shows it; empty while it does not serve the runbook.
 _corosync_prometheus_address: >-

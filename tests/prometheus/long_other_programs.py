@@ -1,0 +1,66 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""The file for Grafana in Prometheus 3, from Debian 14; and the alerts' links in vmalert, from Debian 13."""
+
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+sys.path[1:1] = [f'{sys.path[0]}/../harness', f'{sys.path[0]}/../package']
+
+import bootstrap
+import rulers
+import test_grafana_rules as grafana
+import yaml
+
+
+def fetch_promtool(work):
+    """With this machine's settings for apt, but without a change to its sources and lists."""
+    (work / 'lists' / 'partial').mkdir(parents=True)
+    (work / 'sources.list').write_text(
+        f'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] {bootstrap.mirrors()[0]} forky main\n')
+    apt = ['apt-get', '-qq', *(f'-o{name}={value}' for name, value in {
+        'Dir::Etc::SourceList': work / 'sources.list', 'Dir::Etc::SourceParts': '-', 'Dir::Cache': work,
+        'Dir::State::Lists': work / 'lists', 'Dir::State::Status': '/dev/null', 'APT::Sandbox::User': 'root'}.items())]
+    subprocess.run([*apt, 'update'], check=True)
+    subprocess.run([*apt, 'download', 'promtool'], cwd=work, check=True)
+    subprocess.run(['dpkg-deb', '--extract', *work.glob('promtool_*.deb'), work], check=True)
+    return work / 'usr' / 'bin' / 'promtool'
+
+
+class Prometheus3Test(grafana.GrafanaRulesTest):
+    @classmethod
+    def setUpClass(cls):
+        cls.PROMTOOL = fetch_promtool(pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory())))
+
+    def make_loadable(self):
+        pass
+
+    def test_the_file_loads_as_it_is(self):
+        self.assertIn('version 3.', self.promtool('--version'))
+        for options in ([], ['--runbook-url', grafana.RUNBOOK]):
+            self.configure(*options)
+            self.promtool('check', 'rules', '--lint=all', '--lint-fatal', self.file)
+
+
+class VmalertTest(unittest.TestCase):
+    def test_a_link_gets_the_default_port_if_the_instance_has_none(self):
+        rulers.install()
+        case = yaml.safe_load((grafana.ROOT / 'tests/alerts/basic_ports_test.yml').read_text())
+        case['rule_files'] = [str(grafana.RULES / 'basic.rules.yml')]
+        case['tests'][0]['alert_rule_test'][0]['groupname'] = 'corosync-basic'
+        with tempfile.NamedTemporaryFile('w', suffix='.yml') as file:
+            yaml.safe_dump(case, file)
+            done = subprocess.run([rulers.PROGRAMS / 'vmalert-tool', 'unittest', '--files', file.name],
+                                  stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        self.assertEqual(done.returncode, 0, done.stdout)
+
+
+if __name__ == '__main__':
+    if os.geteuid() != 0:
+        print('skipped: needs root, to install Debian 13 into a directory')
+        sys.exit(77)
+    unittest.main()
