@@ -4,12 +4,13 @@ import * as dashboard from '@grafana/grafana-foundation-sdk/dashboard';
 import { CLUSTER_UID, FLEET_UID, allClusters, frame, job } from './frame';
 import * as p from './panels';
 import { NODE, Questions, is, orNameless } from './promql';
-import { NodeState, Trouble, colours, mapping, thresholds, unknownMapping, verdictMapping, words } from './words';
+import { NodeState, Trouble, Verdict, colours, mapping, thresholds, unknownMapping, verdictMapping, words } from './words';
 
 const ask = new Questions(['job'], ['job', 'cluster']);
 
 const quorate = ask.series('corosync_quorate');
 const atRisk = ask.series('corosync_quorum_at_risk');
+const unanswered = `${ask.by('max', ask.answers())} == 0`;
 const warnings = ask.series('corosync_config_finding', 'severity="warning"');
 
 const mostOf = (family: string, range: string): string => ask.of('max', ask.newest(`increase(${ask.series(family)}[${range}])`));
@@ -37,7 +38,7 @@ const unsafeOrReset = anyNode([
 const trouble = [
   is(Trouble.Split, ask.split()),
   is(Trouble.NoQuorum, `${ask.of('max', ask.newest(quorate))} == 0`),
-  is(Trouble.Unknown, `${ask.by('max', ask.answers())} == 0`),
+  is(Trouble.Unknown, unanswered),
   is(Trouble.Unknown, anyNode([ask.inDoubt()])),
   is(Trouble.AtRisk, anyNode([`${atRisk} == 1`, `${quorate} == 0`])),
   is(Trouble.Look, lessRedundant),
@@ -53,6 +54,12 @@ function silentNodes(): string {
     is(NodeState.CorosyncSilent, `${ask.series('corosync_up', ...matchers)} == 0`),
   ].join(' or '));
   return ask.by('max', `${ask.remembered(silent())}\nor on (job, instance) ${silent('cluster=~"$cluster"')}`, 'instance');
+}
+
+// Each cluster has a node with quorum, and no node that reports anything else.
+function allQuorate(): string {
+  const nodes = ask.answers(`(${quorate} == 0 or ${ask.inDoubt()}) - Inf`, quorate, is(0, ask.series('corosync_up')));
+  return is(Verdict.Quorate, `min(${ask.by('sum', nodes)}) > 0`);
 }
 
 const TO_CLUSTER = {
@@ -159,8 +166,11 @@ function details(builder: dashboard.DashboardBuilder): void {
     ], silentNodes()))
     .withPanel(p.timeline({
       title: 'Clusters with nodes that are not quorate',
-      description: 'Clusters with a node that answers, but is not quorate, or whose quorum is in doubt. In the gaps of a cluster, all its nodes were quorate, or none answered. Normal: only the line "all clusters", without gaps.',
-    }, { width: 24, height: 8 }, p.over(ask.orOnly(`${ask.quorum()} != 1`, 'cluster', 'all clusters', 1), '{{cluster}}'))
+      description: 'Clusters with a node that answers, but is not quorate, or whose quorum is in doubt; and clusters in which no node answers. Normal: only the line "all clusters", without gaps.',
+    }, { width: 24, height: 8 },
+    p.over(`${ask.quorum()} != 1`, '{{cluster}}'),
+    p.over(is(Verdict.NobodyAnswers, unanswered), '{{cluster}}'),
+    p.over(allQuorate(), 'all clusters'))
       .mappings(verdictMapping))
     .withPanel(p.bars({
       title: 'Membership changes of the ten most unstable clusters',

@@ -50,6 +50,15 @@ scrape_configs:
       - targets: ['127.0.0.1:9090', '127.0.0.1:1']
 '''
 PORT = case.FIRST_PORT + 10
+BESIDE_A_SILENT_ONE = f'''
+global:
+  scrape_interval: 1s
+scrape_configs:
+  - job_name: corosync
+    static_configs:
+      - {{targets: ['10.77.0.1:{PORT}'], labels: {{cluster: well}}}}
+      - {{targets: ['127.0.0.1:1'], labels: {{cluster: silent}}}}
+'''
 CLUSTERS = {('corosync', 'lab'), ('labelled', 'site-a')}
 
 # The queries that have no result in this test, and the reason.
@@ -139,23 +148,28 @@ def _named_in(text):
 
 
 class DashboardsCase(case.ClusterCase):
+    def setUp(self):
+        super().setUp()
+        self.questions = {(question.dashboard, question.panel, question.ref): question
+                          for question in questions()}
+        self.start = time.time()
+
     def _start_exporter(self, node, *flags):
         return self.start_exporter(node, f'--web.listen-address={_address(node)}:{PORT}', *flags)
 
     def _start(self, *flags_of_3):
         self.exporters = {node: self._start_exporter(node, *(flags_of_3 if node == 3 else ()))
                           for node in self.lab.nodes}
-        self.questions = {(question.dashboard, question.panel, question.ref): question
-                          for question in questions()}
-        self.start = time.time()
         self._start_prometheus()
 
     def _start_prometheus(self, labels='', cluster=''):
         """`labels` are for all exporters, `cluster` for those of the first job."""
         targets = ', '.join(f'"{_address(node)}:{PORT}"' for node in self.lab.nodes)
         self.clusters = {('corosync', cluster or 'lab'), ('labelled', 'site-a')}
-        self.prometheus = Prometheus.inside(self.lab, 1, self.home,
-                                            CONF.format(targets=targets, labels=labels, cluster=cluster))
+        self._watch(CONF.format(targets=targets, labels=labels, cluster=cluster))
+
+    def _watch(self, conf):
+        self.prometheus = Prometheus.inside(self.lab, 1, self.home, conf)
         self.addCleanup(self.prometheus.stop)
 
     def _variables(self, cluster):
@@ -261,6 +275,9 @@ class DashboardsCase(case.ClusterCase):
                 self.assertEqual(self._fleet(ref), {} if value is None else
                                  {cluster: value for cluster in self.clusters}, ref)
             self.assertEqual(self._count('Clusters'), 2)
+            timeline = [value for ref in 'ABC' for _, value in
+                        self._now('Clusters with nodes that are not quorate', ref, 'Corosync / All clusters')]
+            self.assertEqual(timeline, [1] if verdict in (1, 3) else [verdict] * 2)
             self.assertEqual(self._count('Without quorum'), 2 if missing is None or verdict == 0 else 0)
             return True
 
@@ -380,10 +397,7 @@ class UnsettledTest(DashboardsCase):
     CONF = {'totem': lab.UDPU}
 
     def test_a_prometheus_without_exporters_shows_nothing_as_good(self):
-        self.questions = {(question.dashboard, question.panel, question.ref): question for question in questions()}
-        self.start = time.time()
-        self.prometheus = Prometheus.inside(self.lab, 1, self.home, NO_EXPORTER)
-        self.addCleanup(self.prometheus.stop)
+        self._watch(NO_EXPORTER)
         wait_until(lambda: sorted(value for _, value in self.prometheus.now('up') or []) == [0, 1], 30,
                    'Prometheus has scraped both targets')
         # A variable without values is empty, and "All" clusters are .*
@@ -393,6 +407,15 @@ class UnsettledTest(DashboardsCase):
             self.assertEqual([key for key, question in self.questions.items() if self._ask(question, variables)], [])
         for panel in (panel for dashboard in dashboards() for panel in dashboard['panels'] if 'fieldConfig' in panel):
             self.assertNotRegex(panel['fieldConfig']['defaults'].get('noValue', ''), r'^No(ne)?\b', panel['title'])
+
+    def test_a_silent_cluster_beside_a_healthy_one_is_not_among_the_quorate(self):
+        self._start_exporter(1)
+        self._watch(BESIDE_A_SILENT_ONE)
+
+        def lines(cluster):
+            return [value for ref in 'ABC' for _, value in
+                    self._now('Clusters with nodes that are not quorate', ref, 'Corosync / All clusters', cluster)]
+        wait_until(lambda: (lines('.*'), lines('well')) == ([-1], [1]), 30, 'only the healthy cluster has the good line')
 
     def test_a_quorum_that_is_out_of_date_is_not_green(self):
         self._start()
@@ -412,8 +435,6 @@ class UnsettledTest(DashboardsCase):
         self._expect(missing={'node3'}, verdict=2, spare=0, state='Unknown', seconds=UNSETTLED_SECONDS)
         self._expect_node_states({1: 1, 2: 1, 3: 6})
         self.assertEqual({value for _, value in self.prometheus.now('corosync_quorate')}, {1})
-        self.assertEqual([value for _, value in self._now('Clusters with nodes that are not quorate', 'A',
-                                                          'Corosync / All clusters')], [2, 2])
 
         for node in (1, 2):
             self.exporters[node].stop()

@@ -121,8 +121,9 @@ class EndpointsTest(case.ClusterCase):
         hosts = self.work / 'hosts'
         hosts.write_text('127.0.0.1 localhost\n127.0.1.1 node1\n10.77.0.1 node1.example\n')
         bound = {'node1': '127.0.1.1', 'localhost': '127.0.0.1', 'node1.example': '10.77.0.1', '127.0.1.2': '127.0.1.2'}
-        started = self.start_exporter(1, *(f'--web.listen-address={host}:10055' for host in bound), run_as=(
-            'unshare', '--mount', 'sh', '-c', 'mount --bind "$0" /etc/hosts && exec "$@"', hosts))
+        subprocess.run(self.lab.command(1, 'mount', '--bind', hosts, '/etc/hosts'), check=True)
+        self.addCleanup(self.lab.run, 1, 'umount', '/etc/hosts')
+        started = self.start_exporter(1, *(f'--web.listen-address={host}:10055' for host in bound))
         started.wait_for_log('connected to corosync')
         for address in bound.values():
             self.assertIn(f'msg=listening address={address}:10055 ', started.log())
