@@ -51,6 +51,22 @@ class PackageTest(MachineCase):
 
     # --- tests ---
 
+    def test_a_moved_record_is_reported_until_a_restart_lets_the_service_write_there(self):
+        def wait_for_storage(value):
+            wait_until(lambda: self.machine.page().value('corosync_exporter_storage_up') == value, PATIENCE_SECONDS,
+                       f'corosync_exporter_storage_up is {value}')
+        self.install()
+        self.wait_for_quorate()
+        wait_for_storage(1)
+        self.addCleanup(self.run_in, 'rm', '-r', f'{RECORD}.old')
+        self.run_in('sh', '-c', f'mv {RECORD} {RECORD}.old && mkdir {RECORD}')
+        self.run_in('systemctl', 'restart', 'corosync')
+        wait_for_storage(0)
+        self.run_in('systemctl', 'restart', SERVICE)
+        wait_for_storage(1)
+        self.assertIn('started', self.run_in('corosync-exporter', '--report', f'--storage.path={RECORD}'))
+        self.assertIn('started', self.run_in('corosync-exporter', '--report', f'--storage.path={RECORD}.old'))
+
     def test_installation_needs_no_further_setup(self):
         self.install()
         self.wait_for_quorate()
