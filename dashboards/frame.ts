@@ -53,9 +53,9 @@ export const job = query('job', ...labelOf('job', jobs())).includeAll(true);
 export const instance = query('instance', ...labelOf('instance', targets('$cluster'))).includeAll(true);
 
 // Grafana opens on "All" if a variable offers it, and otherwise on the first value.
-export const firstCluster = query('cluster', ...labelOf('cluster', targets('.*'))).includeAll(false);
-export const allClusters = query('cluster', ...labelOf('cluster', targets('.*'))).includeAll(true)
-  .allValue('.*'); // a cluster may have no name
+const cluster = (): dashboard.QueryVariableBuilder => query('cluster', ...labelOf('cluster', targets('.*')));
+export const firstCluster = cluster().includeAll(false);
+export const allClusters = cluster().includeAll(true).allValue('.*'); // a cluster may have no name
 
 // The query for the values of a label, and the regular expression that extracts them from the result.
 function labelOf(label: string, vector: string): [string, string] {

@@ -197,11 +197,11 @@ class DashboardsCase(case.ClusterCase):
         variables, found = self._variables(cluster), {}
         for dashboard in dashboards():
             for panel in (panel for panel in dashboard['panels'] if panel['type'] == 'stat'):
-                results = [(labels, value) for target in panel['targets'] for labels, value in self._ask(
+                values = [value for target in panel['targets'] for _, value in self._ask(
                     Question('', '', '', target['expr'], frozenset()), variables)]
                 if 'transformations' in panel:  # the highest of the cluster
-                    results = sorted(results, key=lambda result: result[1])[-1:]
-                found[panel['title']] = {tiles.shown(panel, value) for _, value in results or [({}, None)]}
+                    values = sorted(values)[-1:]
+                found[panel['title']] = {tiles.shown(panel, value) for value in values or [None]}
         return found
 
     def _expect_texts(self, texts):
@@ -234,6 +234,11 @@ class DashboardsCase(case.ClusterCase):
         """A column of the table of clusters: {(job, cluster): value}."""
         return {(labels['job'], labels['cluster']): value
                 for labels, value in self._now('Clusters, worst first', ref, 'Corosync / All clusters')}
+
+    def _timeline(self, cluster='.*'):
+        """The present values of the lines in the timeline of the clusters."""
+        return [value for ref in 'ABC' for _, value in
+                self._now('Clusters with nodes that are not quorate', ref, 'Corosync / All clusters', cluster)]
 
     def _silent_nodes(self):
         """The silent nodes of each cluster, if only that one is selected."""
@@ -275,9 +280,7 @@ class DashboardsCase(case.ClusterCase):
                 self.assertEqual(self._fleet(ref), {} if value is None else
                                  {cluster: value for cluster in self.clusters}, ref)
             self.assertEqual(self._count('Clusters'), 2)
-            timeline = [value for ref in 'ABC' for _, value in
-                        self._now('Clusters with nodes that are not quorate', ref, 'Corosync / All clusters')]
-            self.assertEqual(timeline, [1] if verdict in (1, 3) else [verdict] * 2)
+            self.assertEqual(self._timeline(), [1] if verdict in (1, 3) else [verdict] * 2)
             self.assertEqual(self._count('Without quorum'), 2 if missing is None or verdict == 0 else 0)
             return True
 
@@ -411,11 +414,8 @@ class UnsettledTest(DashboardsCase):
     def test_a_silent_cluster_beside_a_healthy_one_is_not_among_the_quorate(self):
         self._start_exporter(1)
         self._watch(BESIDE_A_SILENT_ONE)
-
-        def lines(cluster):
-            return [value for ref in 'ABC' for _, value in
-                    self._now('Clusters with nodes that are not quorate', ref, 'Corosync / All clusters', cluster)]
-        wait_until(lambda: (lines('.*'), lines('well')) == ([-1], [1]), 30, 'only the healthy cluster has the good line')
+        wait_until(lambda: (self._timeline(), self._timeline('well')) == ([-1], [1]), 30,
+                   'only the healthy cluster has the good line')
 
     def test_a_quorum_that_is_out_of_date_is_not_green(self):
         self._start()

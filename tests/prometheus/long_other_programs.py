@@ -22,9 +22,11 @@ def fetch_promtool(work):
     (work / 'lists' / 'partial').mkdir(parents=True)
     (work / 'sources.list').write_text(
         f'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] {bootstrap.mirrors()[0]} forky main\n')
-    apt = ['apt-get', '-qq', *(f'-o{name}={value}' for name, value in {
-        'Dir::Etc::SourceList': work / 'sources.list', 'Dir::Etc::SourceParts': '-', 'Dir::Cache': work,
-        'Dir::State::Lists': work / 'lists', 'Dir::State::Status': '/dev/null', 'APT::Sandbox::User': 'root'}.items())]
+    settings = {'Dir::Etc::SourceList': work / 'sources.list', 'Dir::Etc::SourceParts': '/dev/null', 'Dir::Cache': work,
+                'Dir::State::Lists': work / 'lists', 'Dir::State::Status': '/dev/null', 'APT::Sandbox::User': 'root'}
+    (work / 'apt.conf').write_text(''.join(f'{name} "{value}";\n' for name, value in settings.items())
+                                   + "#clear APT::Update; // hooks, which are for the machine's own lists\n")
+    apt = ['apt-get', '-qq', '--config-file', work / 'apt.conf']
     subprocess.run([*apt, 'update'], check=True)
     subprocess.run([*apt, 'download', 'promtool'], cwd=work, check=True)
     subprocess.run(['dpkg-deb', '--extract', *work.glob('promtool_*.deb'), work], check=True)

@@ -11,7 +11,11 @@ import sys
 import tempfile
 import unittest
 
-import yaml
+try:
+    import yaml
+except ImportError:
+    print('skipped: python3-yaml is not installed')
+    sys.exit(77)
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 RULES = ROOT / 'deploy' / 'prometheus'
