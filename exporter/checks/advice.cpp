@@ -2,6 +2,7 @@
 #include "checks/advice.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <cstddef>
 #include <optional>

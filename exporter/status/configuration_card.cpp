@@ -2,6 +2,7 @@
 #include "status/configuration_card.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <string_view>
