@@ -2,8 +2,11 @@
 #include "program/endpoints.h"
 
 #include <gtest/gtest.h>
+#include <sys/resource.h>
 
+#include <algorithm>
 #include <array>
+#include <limits>
 #include <ostream>
 #include <set>
 #include <string>
@@ -12,6 +15,7 @@
 
 #include "base/clock.h"
 #include "gunzip.h"
+#include "model/apply.h"
 #include "page_text.h"
 #include "print_model.h"
 #include "story.h"
@@ -50,12 +54,13 @@ class EndpointsTest : public ::testing::Test {
   }
 
   // Corosync's last word is old, and the loop has not looked since.
-  void publish_silent() {
+  static ClusterState silent() {
     ClusterState state = three_quorate().state();
     state.clock = current_moment();
     state.present->last_word = state.clock.steady - 2 * state.stale_after;
-    publish(std::move(state));
+    return state;
   }
+  void publish_silent() { publish(silent()); }
 
   [[nodiscard]] web::Response get(const std::string& path, std::string_view query = "",
                                   std::string_view accept_encoding = "") {
@@ -143,6 +148,48 @@ TEST_F(EndpointsTest, CorosyncIsUpAfterAPauseOfTheExporter) {
 TEST_F(EndpointsTest, ALoopThatHangsDoesNotHideThatCorosyncIsSilent) {
   publish_silent();
   EXPECT_EQ(metrics().at("corosync_up"), 0);
+}
+
+// How often this thread waits during `work`, for whatever. It is the least of some tries, because
+// the first one may wait for code from the disk.
+template <class Work>
+long waits_in(Work work) {
+  const auto waits = [] {
+    rusage usage{};
+    getrusage(RUSAGE_THREAD, &usage);
+    return usage.ru_nvcsw;
+  };
+  long least = std::numeric_limits<long>::max();
+  for (int i = 0; i < 3 && least > 0; ++i) {
+    const long before = waits();
+    work();
+    least = std::min(least, waits() - before);
+  }
+  return least;
+}
+
+TEST_F(EndpointsTest, NoAnswerWaitsWhileCorosyncRunsHangsOrIsDown) {
+  if (waits_in([] { std::this_thread::sleep_for(20ms); }) == 0) {
+    GTEST_SKIP() << "this kernel does not count the waits of a thread";
+  }
+  const auto expect_no_wait = [&](const char* situation) {
+    for (const web::Route& route : endpoints(options_, data_, renderer_)) {
+      EXPECT_EQ(waits_in([&] { (void)get(route.path); }), 0) << route.path << ": " << situation;
+    }
+  };
+  publish(three_quorate());
+  expect_no_wait("corosync runs");
+
+  waiting_since_ = current_moment().steady - 5s;
+  expect_no_wait("a call hangs");
+
+  ClusterState hanging = silent();
+  ASSERT_TRUE(fall_silent(hanging, hanging.clock.steady));
+  publish(std::move(hanging));
+  expect_no_wait("corosync has been silent for too long");
+
+  publish(three_quorate().disconnect());
+  expect_no_wait("corosync is down");
 }
 
 TEST_F(EndpointsTest, MetricsShowTheVersion) {

@@ -667,6 +667,16 @@ TEST_F(HangTest, SilenceIsReportedOnce) {
   EXPECT_EQ(state_.connects, 1U);
 }
 
+// Until it is published, scrapes wait for it.
+TEST_F(HangTest, SilenceIsPublishedWithoutAPoll) {
+  Timing timing = impatient();
+  timing.poll_interval = never;
+  start(timing);
+  run_until_synced();
+  fake_corosync::freeze();
+  EXPECT_TRUE(run_until([&] { return state_.present && state_.present->silence_told; }));
+}
+
 TEST_F(HangTest, APauseOfTheExporterItselfIsNotSilence) {
   Timing timing = quick();
   timing.stale_after = 2s;

@@ -47,6 +47,24 @@ TEST_F(DiskTest, TakesTheFileThatTheServiceNames) {
   EXPECT_EQ(found(), "");
 }
 
+// See systemd.unit(5).
+TEST_F(DiskTest, UnitsAndDropInsOverrideEachOtherAsInSystemd) {
+  const auto name = [&](const std::string& file, const std::string& conf) {
+    write(file, "[Service]\nExecStart=\nExecStart=/usr/sbin/corosync -c " + conf + "\n");
+  };
+  for (const std::string file : {"corosync.service", "corosync.service.d/50.conf"}) {
+    for (const std::string place : {"lib", "usr/lib", "run", "etc"}) {
+      name(place + "/systemd/system/" + file, "/" + place + "/" + file);
+      EXPECT_EQ(found(), "/" + place + "/" + file);
+    }
+  }
+  name("etc/systemd/system/corosync.service.d/40.conf", "/earlier");
+  name("etc/systemd/system/corosync.service.d/70.conf.bak", "/no-drop-in");
+  EXPECT_EQ(found(), "/etc/corosync.service.d/50.conf");
+  name("lib/systemd/system/corosync.service.d/60.conf", "/later");
+  EXPECT_EQ(found(), "/later") << "among drop-ins, only the name counts";
+}
+
 // As in the sandbox of the service, where only systemd shows when corosync has started.
 class OriginTest : public DiskTest {
  protected:
