@@ -90,9 +90,11 @@ class Sample(case.ClusterCase):
     def settled(self, side):
         """Waits until these nodes see only each other, and agree. Returns the status of the first."""
         def status():
+            # The tool asks for the verdict before the members. So the verdict is of this ring only the second time.
+            ring = self.lab.status(side[0]).ring
             all_said = [self.lab.status(node) for node in side]
             agree = all((said.members, said.ring, said.quorate) ==
-                        (len(side), all_said[0].ring, all_said[0].quorate) for said in all_said)
+                        (len(side), ring, all_said[0].quorate) for said in all_said)
             return agree and all_said[0]
         return wait_until(status, case.RETURN_SECONDS, f'the nodes {list(side)} have a ring', pause=0.25)
 

@@ -5,6 +5,7 @@ import json
 import pathlib
 
 import evaluation
+from incident import STALE
 from judge import SPLIT
 
 FILE = pathlib.Path(__file__).resolve().parents[2] / 'dashboards' / 'corosync-fleet.json'
@@ -22,6 +23,17 @@ def splits(watch, incidents):
     return {time: {labels['cluster'] for labels in found} for time, found in shown.items()}
 
 
+def mixed_up(incident):
+    """The times at which clusters of the same name each miss a node. dashboards/README.md states this limit: the
+    dashboards mix such clusters up, so they can take these nodes for the two sides of a split."""
+    if len(incident.twins) == 1:
+        return set()
+    return set.intersection(*(
+        {time + age for name, samples in twin.series().items() if name.startswith('corosync_node_missing_seconds')
+         for time, value in samples.items() if value != STALE for age in range(incident.watch.scrape_interval + 1)}
+        for twin in incident.twins))
+
+
 def disagreements(judge, shown):
     """The dashboards show the present, and the alert remembers a little."""
     times = [time for time, names in shown.items() if judge.incident.name in names]
@@ -30,7 +42,7 @@ def disagreements(judge, shown):
     ahead = judge.interval + len(pause)
     # Agents send the samples of a pause afterwards. The dashboards show them, but no rule is evaluated on them.
     unevaluated = range(pause.start, pause.stop + judge.interval) if pause and judge.incident.is_pushed else ()
-    for time in times:
+    for time in sorted(set(times) - mixed_up(judge.incident)):
         if time not in unevaluated and not any(alert.start - ahead <= time < alert.end for alert in alerts):
             yield f'only the dashboard shows a split at {time}'
             break
