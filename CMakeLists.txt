@@ -3,13 +3,28 @@ project(corosync-exporter VERSION 1.0.0
         DESCRIPTION "Prometheus exporter for Corosync's quorum"
         LANGUAGES CXX)
 
-option(COROSYNC_EXPORTER_TESTS "Build the tests" ON)
+option(BUILD_TESTING "Build the tests" ON)
+option(COROSYNC_EXPORTER_TESTS "Build the tests; the same as BUILD_TESTING, and either turns them off" ON)
+option(COROSYNC_EXPORTER_ALL_TESTS "Set by the presets: also the tests that install packages, or take long" OFF)
 option(COROSYNC_EXPORTER_BENCHMARKS "Build the benchmarks" OFF)
 option(COROSYNC_EXPORTER_FUZZERS "Build the fuzzers, with clang" OFF)
 set(COROSYNC_EXPORTER_SANITIZE "" CACHE STRING "Sanitizers to build with, such as address,undefined")
 set(COROSYNC_EXPORTER_PORTABLE "" CACHE PATH "Set by deploy/portable: the directory with the libraries of the portable program")
 set(COROSYNC_EXPORTER_VERSION "" CACHE STRING "Version of the program and its packages; empty: the output of deploy/version")
 set(COROSYNC_EXPORTER_REVISION "" CACHE STRING "Revision shown by build_info; empty: git's")
+set(COROSYNC_EXPORTER_CIVETWEB_SOURCE "" CACHE PATH "The source of civetweb; empty: build/civetweb, or else the system's library")
+set(COROSYNC_EXPORTER_PROMETHEUS_CPP_SOURCE "" CACHE PATH
+  "The source of prometheus-cpp; empty: build/prometheus-cpp, or else the system's library")
+option(CMAKE_UNITY_BUILD "Compile several files as one, which takes half of the time" ON)
+
+if(NOT BUILD_TESTING)
+  set(COROSYNC_EXPORTER_TESTS OFF)
+endif()
+
+# The flags of a build type come last, so they would override a level of optimisation in CXXFLAGS.
+if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES AND NOT CMAKE_CXX_FLAGS MATCHES "(^| )-O")
+  set(CMAKE_BUILD_TYPE RelWithDebInfo CACHE STRING "Debug, Release, RelWithDebInfo or MinSizeRel" FORCE)
+endif()
 
 if(NOT COROSYNC_EXPORTER_VERSION)
   execute_process(COMMAND ${PROJECT_SOURCE_DIR}/deploy/version
@@ -21,6 +36,7 @@ set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
+set(CMAKE_OPTIMIZE_DEPENDENCIES ON) # otherwise, make compiles a library only after those that it uses
 
 # Options for all code, also that of other projects.
 add_library(instrumentation INTERFACE)
@@ -36,9 +52,16 @@ if(COROSYNC_EXPORTER_SANITIZE)
     target_compile_options(instrumentation INTERFACE
       $<$<NOT:$<BOOL:$<TARGET_PROPERTY:QUICK_TO_COMPILE>>>:-fsanitize-coverage=inline-8bit-counters,pc-table>)
   endif()
-else()  # Debian's hardening, which does not work with sanitizers
-  target_compile_options(instrumentation INTERFACE
-    $<$<NOT:$<CONFIG:Debug>>:-U_FORTIFY_SOURCE;-D_FORTIFY_SOURCE=2> -fstack-protector-strong)
+else()  # Debian's hardening, which does not work with sanitizers. A packager's own flags win.
+  string(TOUPPER CMAKE_CXX_FLAGS_${CMAKE_BUILD_TYPE} flags_of_type)
+  set(given_flags "${CMAKE_CXX_FLAGS} ${${flags_of_type}}")
+  if(NOT given_flags MATCHES _FORTIFY_SOURCE)
+    target_compile_options(instrumentation INTERFACE
+      "$<$<NOT:$<OR:$<CONFIG:Debug>,$<BOOL:$<TARGET_PROPERTY:QUICK_TO_COMPILE>>>>:-U_FORTIFY_SOURCE;-D_FORTIFY_SOURCE=2>")
+  endif()
+  if(NOT given_flags MATCHES stack-protector)
+    target_compile_options(instrumentation INTERFACE -fstack-protector-strong)
+  endif()
   target_link_options(instrumentation INTERFACE -pie -Wl,-z,relro,-z,now)
 endif()
 # Removes the paths of this machine, so that the same source gives the same bytes in any directory.
@@ -74,6 +97,21 @@ else()
   find_path(CLI11_INCLUDE_DIR CLI/CLI.hpp REQUIRED)
   find_path(UTF8CPP_INCLUDE_DIR utf8cpp/utf8.h REQUIRED)
 endif()
+
+# Sets `result` to the directory with the source of a library, which has `file`, or to nothing.
+function(find_source result library variable file)
+  set(directory ${PROJECT_SOURCE_DIR}/build/${library})
+  if(${variable})
+    set(directory ${${variable}})
+    if(NOT EXISTS ${directory}/${file})
+      message(FATAL_ERROR "${variable} is ${directory}, but that is not the source of ${library}: it has no ${file}.")
+    endif()
+  elseif(NOT EXISTS ${directory}/${file})
+    set(directory "")
+  endif()
+  set(${result} "${directory}" PARENT_SCOPE)
+endfunction()
+set(see_the_manual "See \"Build from source\" in docs/install.md.")
 include(exporter/web/civetweb.cmake)
 include(exporter/exposition/prometheus-cpp.cmake)
 
@@ -84,4 +122,10 @@ endif()
 if(COROSYNC_EXPORTER_TESTS OR COROSYNC_EXPORTER_BENCHMARKS OR COROSYNC_EXPORTER_FUZZERS)
   enable_testing()
   add_subdirectory(tests)
+endif()
+
+if(NOT COROSYNC_EXPORTER_HAS_TLS)
+  message(STATUS "This build has no HTTPS and no keep-alive, because it uses the system's civetweb.\n"
+    "   To get them, run deploy/civetweb (needs apt and a network), and then cmake again. Or name the source of\n"
+    "   civetweb 1.15 or 1.16: -DCOROSYNC_EXPORTER_CIVETWEB_SOURCE=DIRECTORY. ${see_the_manual}")
 endif()

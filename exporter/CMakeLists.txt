@@ -219,9 +219,9 @@ if(COROSYNC_EXPORTER_HAS_TLS)
   target_link_libraries(web PRIVATE OpenSSL::SSL)
 endif()
 # In a hardened build, <poll.h> would also define poll. This has to be an option, as the definitions come
-# before the options that harden the build.
+# before the options that harden the build. -Wp, undoes the form that Fedora's flags have.
 set_source_files_properties(web/hooks.cpp PROPERTIES
-  COMPILE_DEFINITIONS "${CIVETWEB_HOOKS}" COMPILE_OPTIONS -U_FORTIFY_SOURCE)
+  COMPILE_DEFINITIONS "${CIVETWEB_HOOKS}" COMPILE_OPTIONS "-U_FORTIFY_SOURCE;-Wp,-U_FORTIFY_SOURCE")
 # With sanitizers and without optimisation, these are too slow for the floods and the 256 nodes of test_torture.py.
 if(COROSYNC_EXPORTER_SANITIZE MATCHES address)
   set_source_files_properties(web/connections.cpp PROPERTIES COMPILE_OPTIONS -O2)

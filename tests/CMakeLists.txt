@@ -1,4 +1,7 @@
-# Everything that ctest runs. tests/run selects tests by their label, and never runs two groups of this table at once.
+# The tests of a plain ctest. They install nothing, fetch nothing, and write nothing into the source. The presets add
+# those of all_tests.cmake.
+#
+# tests/run selects tests by their label, and never runs two groups of this table at once.
 #
 #   label             the test                                                  first run by
 #
@@ -35,7 +38,7 @@ if(NOT COROSYNC_EXPORTER_TESTS)
   return()
 endif()
 
-set(python /usr/bin/python3)
+set(python ${CMAKE_CURRENT_SOURCE_DIR}/python)
 set(skipped 77) # what a test exits with that cannot run here; it says why
 
 add_subdirectory(unit)
@@ -44,152 +47,14 @@ add_subdirectory(record)
 # Runs check-SCRIPT with the other arguments. Most take seconds; the limits allow for a busy machine.
 # With nice, they use the CPU time that the unit tests leave.
 function(add_check name script)
-  add_test(NAME ${name} COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/check-${script} ${ARGN})
+  set(command ${CMAKE_CURRENT_SOURCE_DIR}/check-${script})
+  file(STRINGS ${command} first_line LIMIT_COUNT 1)
+  if(first_line MATCHES python)
+    list(PREPEND command ${python})
+  endif()
+  add_test(NAME ${name} COMMAND nice ${command} ${ARGN})
   set_tests_properties(${name} PROPERTIES LABELS static SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
 endfunction()
-
-set(golden ${CMAKE_CURRENT_SOURCE_DIR}/unit/golden)
-set(schema ${PROJECT_SOURCE_DIR}/deploy/status.schema.json)
-set(inhibitions ${PROJECT_SOURCE_DIR}/deploy/prometheus/alertmanager.yml)
-add_check(layers layers ${PROJECT_SOURCE_DIR}/exporter)
-add_check(layers_notices_violations layers --self-test)
-add_check(golden_pages_lint golden-pages ${golden})
-add_check(metrics_documented metrics-documented ${PROJECT_SOURCE_DIR}/docs/metrics.md ${golden})
-add_check(status_of_the_schema status-schema ${schema} ${golden} --complete)
-add_check(status_schema_notices_faults status-schema ${schema} --self-test)
-add_check(released_names released ${PROJECT_SOURCE_DIR} $<TARGET_FILE:corosync-exporter>)
-add_check(links links ${PROJECT_SOURCE_DIR})
-add_check(links_notice_faults links --self-test)
-add_check(snippets snippets ${PROJECT_SOURCE_DIR})
-add_check(snippets_notice_faults snippets ${PROJECT_SOURCE_DIR} --self-test)
-add_check(versions_sort version ${PROJECT_SOURCE_DIR})
-add_check(format format ${PROJECT_SOURCE_DIR})
-add_check(scripts_lint scripts ${PROJECT_SOURCE_DIR})
-add_check(dashboards dashboards)
-add_check(dashboards_notice_faults dashboards --self-test)
-add_check(alerts_of_quorum alerts ${PROJECT_SOURCE_DIR} --quorum)
-add_check(alerts alerts ${PROJECT_SOURCE_DIR} --other)
-add_check(alerts_notice_faults alerts ${PROJECT_SOURCE_DIR} --self-test)
-add_check(alerts_inhibited inhibitions ${inhibitions})
-add_check(alerts_inhibited_notices_faults inhibitions ${inhibitions} --self-test)
-add_check(compose compose ${PROJECT_SOURCE_DIR} $<TARGET_FILE:corosync-exporter>)
-add_check(compose_notices_faults compose ${PROJECT_SOURCE_DIR} $<TARGET_FILE:corosync-exporter> --self-test)
-# These take long, or need more tools.
-set_tests_properties(format scripts_lint dashboards dashboards_notice_faults alerts alerts_notice_faults
-  alerts_inhibited_notices_faults snippets_notice_faults compose PROPERTIES LABELS static_thorough)
-foreach(name IN ITEMS grafana_rules target_labels)
-  add_test(NAME ${name} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/prometheus/test_${name}.py)
-  set_tests_properties(${name} PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
-endforeach()
-add_test(NAME rules_in_other_programs COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/prometheus/long_other_programs.py)
-set_tests_properties(rules_in_other_programs PROPERTIES LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
-# A quick sample of seeded incidents, and a large one.
-add_test(NAME incidents COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/run)
-add_test(NAME incidents_many COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/run --seed 4 --seeds 24 --incidents 30)
-set_tests_properties(incidents PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
-set_tests_properties(incidents_many PROPERTIES LABELS long SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
-# Each rule needs a test that fails without it.
-add_check(alerts_have_tests alerts ${PROJECT_SOURCE_DIR} --self-test-rules)
-set_tests_properties(compose_notices_faults alerts_have_tests PROPERTIES LABELS long TIMEOUT 3600)
-
-# CI itself must hide nothing.
-foreach(name IN ITEMS judge repetition summary workflows)
-  add_test(NAME ci_${name} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/ci/test_${name}.py)
-  set_tests_properties(ci_${name} PROPERTIES LABELS static SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
-endforeach()
-
-# Otherwise, libqb's clients would not use our function, and requests would wait in corosync
-# (flow_control.cpp).
-add_test(NAME flow_control_is_found
-  COMMAND sh -c "nm --dynamic --defined-only '$<TARGET_FILE:corosync-exporter>' | grep -x '[0-9a-f]* T qb_ipcc_sendv_recv'")
-add_test(NAME packages_for_rpm
-  COMMAND ${PROJECT_SOURCE_DIR}/deploy/packages --print dnf build)
-set_tests_properties(flow_control_is_found packages_for_rpm
-  PROPERTIES LABELS static SKIP_RETURN_CODE ${skipped} TIMEOUT 120)
-
-# These test the release, whatever this build is. A test with the lock "compiler" builds something, so only one of
-# them runs at a time.
-add_test(NAME package
-  COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/check-package ${PROJECT_SOURCE_DIR})
-set_tests_properties(package PROPERTIES
-  LABELS release FIXTURES_SETUP release RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
-add_test(NAME quickstart
-  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-quickstart ${PROJECT_SOURCE_DIR})
-set_tests_properties(quickstart PROPERTIES
-  LABELS release RUN_SERIAL ON FIXTURES_REQUIRED release SKIP_RETURN_CODE ${skipped} TIMEOUT 300)
-foreach(name IN ITEMS repository publish)
-  add_test(NAME ${name} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/repository/test_${name}.py)
-  set_tests_properties(${name} PROPERTIES LABELS release SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
-endforeach()
-add_test(NAME ansible_prometheus_config COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/ansible/test_prometheus_config.py)
-set_tests_properties(ansible_prometheus_config PROPERTIES LABELS static SKIP_RETURN_CODE ${skipped} TIMEOUT 120)
-add_test(NAME ansible_variables COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/ansible/test_variables.py)
-set_tests_properties(ansible_variables PROPERTIES LABELS release SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
-add_test(NAME ansible_playbook COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/ansible/long_playbook.py)
-add_test(NAME repository_packages COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/repository/long_packages.py)
-set_tests_properties(ansible_playbook repository_packages PROPERTIES
-  LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 3600)
-foreach(suite bookworm trixie)
-  add_test(NAME package_on_${suite}
-    COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/package/test_package.py ${suite})
-  add_test(NAME readme_on_${suite} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/readme/long_install.py ${suite})
-  set_tests_properties(package_on_${suite} readme_on_${suite} PROPERTIES
-    LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
-endforeach()
-
-add_test(NAME release COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/check-release ${PROJECT_SOURCE_DIR})
-add_test(NAME image COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/image/test_image.py)
-set_tests_properties(release image PROPERTIES
-  LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
-
-# The portable program has its own toolchain, and takes minutes to build. Only the first check needs no such build.
-add_check(portable_imports portable-imports ${PROJECT_SOURCE_DIR} $<TARGET_FILE:corosync-exporter>)
-foreach(architecture amd64 arm64)
-  add_test(NAME portable_${architecture}
-    COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/check-portable ${PROJECT_SOURCE_DIR} ${architecture})
-endforeach()
-add_test(NAME portable_packages COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/package/test_portable.py)
-set_tests_properties(portable_amd64 portable_arm64 portable_packages PROPERTIES
-  LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
-set_tests_properties(release PROPERTIES TIMEOUT 5400) # builds the program six times
-
-# Other builds of the sources.
-foreach(script IN ITEMS coverage compilers cross)
-  add_test(NAME ${script} COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/${script})
-endforeach()
-add_test(NAME versions_build COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/versions --build-only)
-set_tests_properties(coverage compilers cross versions_build PROPERTIES RESOURCE_LOCK compiler)
-# Has no lock and the lowest priority, so it runs while the others download and unpack.
-add_test(NAME tidy COMMAND nice -n 19 ${CMAKE_CURRENT_SOURCE_DIR}/tidy)
-# Compilers are faster if malloc uses huge pages.
-set_tests_properties(coverage compilers cross versions_build tidy PROPERTIES
-  LABELS long ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.hugetlb=1 SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
-
-add_test(NAME versions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/versions)
-set_tests_properties(versions PROPERTIES
-  LABELS long DEPENDS versions_build RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
-
-# The programs of the benchmarks are built in build/release, so this waits for the test that builds there.
-add_test(NAME benchmarks_build COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/benchmark/build-in-release)
-set_tests_properties(benchmarks_build PROPERTIES
-  LABELS release DEPENDS package FIXTURES_SETUP benchmarks RESOURCE_LOCK compiler TIMEOUT 1800)
-# The first runs each part for a moment. It judges no time, but no callback may be lost.
-set(benchmark ${python} ${CMAKE_CURRENT_SOURCE_DIR}/benchmark/run --no-build)
-add_test(NAME benchmarks COMMAND ${benchmark} --quick)
-add_test(NAME soak COMMAND ${benchmark} --seconds 60 soak)
-add_test(NAME soak_notices_a_leak COMMAND ${benchmark} --self-test)
-set_tests_properties(benchmarks soak soak_notices_a_leak PROPERTIES
-  ENVIRONMENT BENCHMARK_BUILD=build/release FIXTURES_REQUIRED benchmarks RUN_SERIAL ON
-  SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
-set_tests_properties(benchmarks PROPERTIES LABELS release)
-set_tests_properties(package benchmarks_build PROPERTIES ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.hugetlb=1)
-set_tests_properties(soak soak_notices_a_leak PROPERTIES LABELS long)
-
-string(REPLACE "." "\\." version_pattern ${COROSYNC_EXPORTER_VERSION})
-add_test(NAME version COMMAND corosync-exporter --version)
-set_tests_properties(version PROPERTIES
-  LABELS static
-  PASS_REGULAR_EXPRESSION "^corosync-exporter, version ${version_pattern} \\(revision [^)]*\\)\n$")
 
 # These take longest, so they start first. Without this, ctest would know that only from its second run on.
 function(start_first)
@@ -199,7 +64,31 @@ function(start_first)
     math(EXPR cost "${cost} - 1")
   endforeach()
 endfunction()
-start_first(package benchmarks_build alerts_have_tests alerts incidents alerts_of_quorum)
+
+set(golden ${CMAKE_CURRENT_SOURCE_DIR}/unit/golden)
+set(schema ${PROJECT_SOURCE_DIR}/deploy/status.schema.json)
+set(inhibitions ${PROJECT_SOURCE_DIR}/deploy/prometheus/alertmanager.yml)
+add_check(golden_pages_lint golden-pages ${golden})
+add_check(status_of_the_schema status-schema ${schema} ${golden} --complete)
+add_check(released_names released ${PROJECT_SOURCE_DIR} $<TARGET_FILE:corosync-exporter>)
+add_check(alerts_of_quorum alerts ${PROJECT_SOURCE_DIR} --quorum)
+add_check(alerts_inhibited inhibitions ${inhibitions})
+
+# Otherwise, libqb's clients would not use our function, and requests would wait in corosync
+# (flow_control.cpp).
+add_test(NAME flow_control_is_found
+  COMMAND sh -c "nm --dynamic --defined-only '$<TARGET_FILE:corosync-exporter>' | grep -x '[0-9a-f]* T qb_ipcc_sendv_recv'")
+set_tests_properties(flow_control_is_found PROPERTIES LABELS static TIMEOUT 120)
+
+string(REPLACE "." "\\." version_pattern ${COROSYNC_EXPORTER_VERSION})
+add_test(NAME version COMMAND corosync-exporter --version)
+set_tests_properties(version PROPERTIES
+  LABELS static
+  PASS_REGULAR_EXPRESSION "^corosync-exporter, version ${version_pattern} \\(revision [^)]*\\)\n$")
+
+if(COROSYNC_EXPORTER_ALL_TESTS)
+  include(all_tests.cmake)
+endif()
 
 # On a real cluster, ThreadSanitizer finds nothing that it does not find in the unit tests.
 if(NOT COROSYNC_EXPORTER_SANITIZE MATCHES thread)

@@ -106,7 +106,7 @@ set(console_sources deploy/package/runbook-console docs/runbook.md docs/checks.m
 list(TRANSFORM console_sources PREPEND ${PROJECT_SOURCE_DIR}/)
 add_custom_command(
   OUTPUT ${console}
-  COMMAND ${CMAKE_CURRENT_LIST_DIR}/runbook-console ${COROSYNC_EXPORTER_VERSION} ${console}
+  COMMAND env CMAKE=${CMAKE_COMMAND} ${CMAKE_CURRENT_LIST_DIR}/runbook-console ${COROSYNC_EXPORTER_VERSION} ${console}
   DEPENDS ${console_sources}
   VERBATIM)
 
@@ -115,15 +115,17 @@ add_custom_target(package_files ALL DEPENDS ${generated}/README.md ${rules} ${co
 
 # ---- Where it goes ------------------------------------------------------------------------------
 
-set(data share/${package})
-set(doc share/doc/${package})
-install(TARGETS corosync-exporter DESTINATION bin)
-install(PROGRAMS deploy/may-stop DESTINATION bin RENAME corosync-exporter-may-stop)
-install(FILES deploy/systemd/${package}.service deploy/systemd/${package}-order.target
-  DESTINATION lib/systemd/system)
+set(doc ${CMAKE_INSTALL_DOCDIR})
+include(GNUInstallDirs)
+if(NOT doc) # the default has the name of the project
+  set(doc ${CMAKE_INSTALL_DATAROOTDIR}/doc/${package})
+endif()
+set(data ${CMAKE_INSTALL_DATADIR}/${package})
+set(units lib/systemd/system) # not in LIBDIR: systemd looks only here
+
+install(TARGETS corosync-exporter DESTINATION ${CMAKE_INSTALL_BINDIR})
+install(FILES deploy/systemd/${package}-order.target DESTINATION ${units})
 install(FILES deploy/systemd/${package}.sysusers DESTINATION lib/sysusers.d RENAME ${package}.conf)
-install(FILES deploy/systemd/${package}.default DESTINATION /etc/default RENAME ${package})
-install(DIRECTORY DESTINATION /etc/corosync/uidgid.d)
 install(PROGRAMS deploy/package/corosync-access DESTINATION ${data})
 install(FILES deploy/status.schema.json DESTINATION ${data})
 install(DIRECTORY deploy/prometheus/ DESTINATION ${data}/prometheus PATTERN README.md EXCLUDE
@@ -132,11 +134,10 @@ install(FILES ${rules} DESTINATION ${data}/prometheus)
 install(FILES ${console} DESTINATION ${data}/prometheus/templates) # elsewhere, lintian takes it for a document
 install(PROGRAMS deploy/prometheus/configure deploy/prometheus/operator DESTINATION ${data}/prometheus)
 install(FILES dashboards/corosync-cluster.json dashboards/corosync-fleet.json DESTINATION ${data}/dashboards)
-install(FILES ${generated}/corosync-exporter.8.gz DESTINATION share/man/man8)
+install(FILES ${generated}/corosync-exporter.8.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man8)
 install(FILES ${generated}/copyright ${generated}/changelog.gz ${generated}/CHANGELOG.md.gz DESTINATION ${doc})
 
-# The documents lie as in the source, so that their links hold. What they link that belongs elsewhere has a
-# symbolic link in its place.
+# The documents lie as in the source, so that their links hold.
 install(FILES ${generated}/README.md ARCHITECTURE.md CONTRIBUTING.md HACKING.md
   ${security} Dockerfile DESTINATION ${doc})
 install(DIRECTORY docs DESTINATION ${doc})
@@ -146,15 +147,8 @@ install(FILES deploy/compose.yaml DESTINATION ${doc}/deploy)
 install(DIRECTORY deploy/grafana DESTINATION ${doc}/deploy)
 install(FILES deploy/ansible/reboot.yml DESTINATION ${doc}/deploy/ansible)
 
-function(install_link file target)
-  install(CODE "file(CREATE_LINK ${target} \$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/${file} SYMBOLIC)")
-endfunction()
-install_link(${doc}/deploy/may-stop ../../../../bin/corosync-exporter-may-stop)
-install_link(${doc}/deploy/status.schema.json ../../../${package}/status.schema.json)
-install_link(${doc}/deploy/prometheus/targets ../../../../${package}/prometheus/targets)
-
-# One manual page describes both programs.
-install_link(share/man/man8/corosync-exporter-may-stop.8.gz corosync-exporter.8.gz)
+configure_file(${CMAKE_CURRENT_LIST_DIR}/prefix.cmake.in ${generated}/prefix.cmake @ONLY)
+install(SCRIPT ${generated}/prefix.cmake)
 
 # ---- The packages -------------------------------------------------------------------------------
 

@@ -1,6 +1,5 @@
-# Defines the target civetweb. It is built from the source that deploy/civetweb has fetched, with
-# TLS and IPv6, and without the code that reads files and runs programs: civetweb's known
-# vulnerabilities are in that code.
+# Defines the target civetweb. It is built from its source, with TLS and IPv6, and without the code
+# that reads files and runs programs: civetweb's known vulnerabilities are in that code.
 #
 # If there is no source, the target is the system's library. Debian's has no IPv6 (in Debian 12),
 # and no working TLS: it is made for OpenSSL 1.1, reports that it has TLS, and crashes at the first
@@ -19,14 +18,18 @@ function(require_tested_civetweb header)
     list(JOIN tested " and " tested)
     message(FATAL_ERROR
       "${header} is from civetweb \"${version}\", but the exporter was tested only with ${tested}. With other "
-      "versions, it may silently lose keep-alive and its limit on slow requests. Put the source of a tested "
-      "version into ${PROJECT_SOURCE_DIR}/build/civetweb; see docs/install.md.")
+      "versions, it may silently lose keep-alive and its limit on slow requests. Name the source of a tested "
+      "version: -DCOROSYNC_EXPORTER_CIVETWEB_SOURCE=DIRECTORY. ${see_the_manual}")
   endif()
 endfunction()
 
-set(source ${PROJECT_SOURCE_DIR}/build/civetweb)
-if(NOT EXISTS ${source}/src/civetweb.c)
-  find_package(civetweb REQUIRED CONFIG)
+find_source(source civetweb COROSYNC_EXPORTER_CIVETWEB_SOURCE src/civetweb.c)
+if(NOT source)
+  find_package(civetweb QUIET CONFIG)
+  if(NOT civetweb_FOUND)
+    message(FATAL_ERROR "civetweb is missing. Install its library, or name its source: "
+      "-DCOROSYNC_EXPORTER_CIVETWEB_SOURCE=DIRECTORY. ${see_the_manual}")
+  endif()
   get_target_property(directories civetweb::civetweb INTERFACE_INCLUDE_DIRECTORIES)
   find_file(civetweb_header civetweb.h HINTS ${directories} NO_CACHE REQUIRED)
   require_tested_civetweb(${civetweb_header})
@@ -36,7 +39,7 @@ if(NOT EXISTS ${source}/src/civetweb.c)
   foreach(function listen accept poll shutdown close)
     list(APPEND CIVETWEB_HOOKS corosync_exporter_${function}=${function})
   endforeach()
-  message(STATUS "civetweb: the system's library, without TLS; deploy/civetweb fetches one to build")
+  message(STATUS "civetweb: the system's library")
   return()
 endif()
 
@@ -46,9 +49,9 @@ enable_language(C)
 add_library(civetweb STATIC ${PROJECT_SOURCE_DIR}/exporter/web/civetweb.c)
 # civetweb includes openssl/engine.h, but uses nothing of it with OPENSSL_API_3_0. Newer systems, such as
 # RHEL 10, do not have it, so it gets an empty one. It is written only once, or each run of cmake would cause a build.
-file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/civetweb/openssl/engine.h CONTENT "\n")
+file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/include/civetweb/openssl/engine.h CONTENT "\n")
 target_include_directories(civetweb SYSTEM
-  PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/civetweb ${source}/src PUBLIC ${source}/include)
+  PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/include/civetweb ${source}/src PUBLIC ${source}/include)
 target_compile_definitions(civetweb PRIVATE
   OPENSSL_API_3_0 NO_SSL_DL USE_IPV6
   NO_FILES NO_CGI NO_CACHING

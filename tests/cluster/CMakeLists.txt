@@ -12,11 +12,13 @@ function(add_program_test name label file)
   endif()
 endfunction()
 
-# --- tests/run ---
+# --- a plain ctest, and tests/run ---
 
 add_program_test(feature_single_node feature test_single_node.py)
 add_program_test(feature_quorum feature test_membership.py
   MembershipTest.test_both_halves_of_a_split_cluster_report_their_own_state)
+add_program_test(feature_callbacks feature test_membership.py
+  MembershipTest.test_quorum_members_votes_and_the_counter_follow_without_a_poll)
 add_program_test(feature_prometheus feature test_prometheus.py
   PrometheusTest.test_prometheus_scrapes_no_verdict_after_corosync_has_ended)
 add_program_test(feature_links feature test_links.py
@@ -31,6 +33,19 @@ add_program_test(feature_checks feature test_checks.py
   Reloads.test_findings_come_and_go_with_a_reload)
 add_program_test(feature_clients feature test_clients.py
   ClientsTest.test_a_stuck_client_speaks_against_the_stop_of_another_node)
+
+if(NOT COROSYNC_EXPORTER_ALL_TESTS)
+  # With ctest -j, the clusters wait until the tests that fill the cores have ended.
+  get_directory_property(features TESTS)
+  foreach(directory IN ITEMS .. ../unit ../record)
+    get_directory_property(others DIRECTORY ${directory} TESTS)
+    set_property(TEST ${features} APPEND PROPERTY DEPENDS ${others})
+  endforeach()
+  return()
+endif()
+
+# --- tests/run ---
+
 add_program_test(feature_status_page feature ../web/test_status_page.py
   StatusPageTest.test_it_shows_a_loss_of_quorum_and_its_end)
 set_property(TEST feature_status_page APPEND PROPERTY LABELS web_feature) # for tests/run -LE web

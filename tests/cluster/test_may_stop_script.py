@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """deploy/may-stop on a real cluster: whom it asks, and when it does not say yes."""
 
+import os
+import shutil
 import sys
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
@@ -13,6 +15,7 @@ import namespaces
 from maintenance import PORT, MaintenanceCase, address_of, url_of
 
 YES = 'may stop: 2 of 3 votes would remain, 2 needed'
+OTHER = 'sees another membership than the first exporter, or other nodes by that name'
 ODD_NAME = 'a"b\\c&d=e'
 
 
@@ -42,6 +45,26 @@ class ScriptTest(MaintenanceCase):
         self.assertIn('does not answer', self.wait_for_script(2, ['--local'], 3))
         self.wait_for_script(1, ['1,3'], 1)
         self.assertIn('HTTP status 404', self.wait_for_script(1, ['node1', url_of(3) + '/other'], 3))
+
+    def test_no_yes_if_the_members_mean_different_nodes_by_a_name(self):
+        self.start_exporters()
+        self.lab.reload(self.lab.conf(), {2: self.lab.conf(names={1: 'other', 3: 'node1'})})
+        self.exporters[2].wait_for('corosync_node_member', 1, node_id='3', node='node1')
+        self.wait_for_script(1, ['1'], 0)
+        self.assertIn(f'{url_of(2)}: {OTHER}', self.wait_for_script(1, ['node1'], 3))
+
+    def test_no_yes_if_a_member_sees_another_cluster_ring_or_membership(self):
+        """Real members differ only for a moment. So a wrapper of curl changes one field in the answer of node 2."""
+        self.start_exporters()
+        curl = self.home / 'curl'
+        for field, status in (('cluster_name', 3), ('ring', 3), ('member_ids', 3), ('reason', 0)):
+            with self.subTest(field):
+                curl.write_text(f'#!/bin/sh\ncase "$*" in *{url_of(2)}*) digit=9 ;; esac\n'
+                                f'{shutil.which("curl")} "$@" | sed "s/\\"{field}\\":./&$digit/"\n')
+                curl.chmod(0o755)
+                said = self.wait_for_script(1, ['3', *map(url_of, self.lab.nodes)], status,
+                                            ('env', f'PATH={self.home}:{os.environ["PATH"]}'))
+                self.assertEqual(f'{url_of(2)}: {OTHER}' in said, status == 3)
 
     def test_a_mistake_is_no_yes(self):
         for arguments, words in (([], 'name a node'), ([''], 'name a node'), (['--force', '1'], 'unknown option'),

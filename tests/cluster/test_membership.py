@@ -58,6 +58,28 @@ class MembershipTest(case.ClusterCase):
         for node, joins in (('1', 0), ('2', 1), ('3', 1)):
             self.assertEqual(page.value('corosync_node_joins_total', node_id=node), joins)
 
+    def test_quorum_members_votes_and_the_counter_follow_without_a_poll(self):
+        exporter = self.start_connected_exporter(1, '--corosync.poll-interval=1h', '--corosync.stale-after=2h')
+
+        def assert_shows(quorate, members, present, expected, changes):
+            for family, value in (('corosync_quorate', quorate), ('corosync_members', members),
+                                  ('corosync_votequorum_present_votes', present),
+                                  ('corosync_votequorum_expected_votes', expected),
+                                  ('corosync_quorum_changes_total', changes)):
+                exporter.wait_for(family, value)
+        self.lab.stop(3)
+        assert_shows(quorate=1, members=2, present=2, expected=3, changes=0)
+        self.lab.stop(2)
+        assert_shows(quorate=0, members=1, present=1, expected=3, changes=1)
+        self.lab.start(2)
+        self.lab.start(3)
+        assert_shows(quorate=1, members=3, present=3, expected=3, changes=2)
+        # Only votequorum announces this.
+        self.addCleanup(self.lab.run, 1, 'corosync-quorumtool', '-e', 3)
+        wait_until(lambda: self.lab.run(1, 'corosync-quorumtool', '-e', 4) is not None, case.RETURN_SECONDS,
+                   'corosync expects four votes')
+        assert_shows(quorate=1, members=3, present=3, expected=4, changes=2)
+
     def test_a_killed_node_is_missing_until_it_returns(self):
         self._lose_and_regain_node_3(self.lab.kill)
 

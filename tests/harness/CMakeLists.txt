@@ -11,6 +11,10 @@ if(CPG_FOUND)
   add_dependencies(harness cpg_traffic)
 endif()
 
+if(NOT COROSYNC_EXPORTER_ALL_TESTS AND NOT COROSYNC_EXPORTER_BENCHMARKS)
+  return()
+endif()
+
 # Built without sanitizers, because programs with and without sanitizers load them.
 add_library(put_clock MODULE put_clock.cpp)
 add_library(ipc_trace MODULE ipc_trace.cpp)

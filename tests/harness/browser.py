@@ -17,6 +17,8 @@ def reason_to_skip():
     for tool in ('chromium', 'node'):
         if not shutil.which(tool):
             return f'{tool} is not installed'
+    if pathlib.Path(chromium()).resolve().name == 'snap':
+        return 'chromium is a snap, which has its own namespaces'
     if not (HERE / 'node_modules' / 'playwright-core').exists():
         return f'playwright-core is missing: npm ci --prefix {HERE}'
     return None

@@ -19,6 +19,7 @@ import namespaces
 from certificates import basic, bcrypt
 from machine import PACKAGE, SERVICE
 from machine_case import DEFAULTS, FORMER, PATIENCE_SECONDS, RECORD, SERVE_SECONDS, UIDGID, MachineCase
+from prefix import PrefixTest
 from unit_order import UnitOrderTest
 from waiting import every, wait_until
 
@@ -326,7 +327,8 @@ def main():
             print(f'skipped: {error}')
             sys.exit(SKIPPED)
         for name in ('directory', 'package_file', 'root'):
-            setattr(UnitOrderTest, name, getattr(PackageTest, name))
+            for other in (PrefixTest, UnitOrderTest):
+                setattr(other, name, getattr(PackageTest, name))
         unittest.main()
 
 

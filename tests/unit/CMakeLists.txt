@@ -1,13 +1,16 @@
 # One executable for each directory of exporter/. It is linked only with that directory and its dependencies, so a test that needs
 # more is in the wrong place.
 
-find_package(GTest REQUIRED)
+find_package(GTest)
+if(NOT TARGET GTest::gmock)
+  message(FATAL_ERROR "The tests need GoogleTest and GoogleMock. Install them, or add -DBUILD_TESTING=OFF. ${see_the_manual}")
+endif()
 
 # Tests take longer to compile than to run. So they are not optimised, and UndefinedBehaviorSanitizer checks
 # the program, but not the tests.
 function(is_quick_to_compile target)
-  set_target_properties(${target} PROPERTIES QUICK_TO_COMPILE ON)
-  target_compile_options(${target} PRIVATE $<$<CONFIG:Debug>:-O0>)
+  set_target_properties(${target} PROPERTIES QUICK_TO_COMPILE ON UNITY_BUILD_BATCH_SIZE 0)
+  target_compile_options(${target} PRIVATE -O0 $<$<NOT:$<CONFIG:Debug>>:-g0>)
 endfunction()
 
 # A fake of libquorum, libvotequorum, libcmap and libcfg that tests can control.
@@ -23,6 +26,10 @@ is_quick_to_compile(print_model)
 add_library(page_text STATIC page_text.cpp)
 target_link_libraries(page_text PUBLIC project_options GTest::gtest)
 is_quick_to_compile(page_text)
+
+add_library(unit_main STATIC main.cpp)
+target_link_libraries(unit_main PUBLIC project_options GTest::gtest)
+is_quick_to_compile(unit_main)
 
 # Saves two seconds for each executable after the first one, base_tests. Not with ccache, because it would not store
 # the results.
@@ -54,8 +61,11 @@ function(add_unit_tests name)
   target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
   target_compile_definitions(${name} PRIVATE
     GOLDEN_DIRECTORY="${PROJECT_SOURCE_DIR}/tests/unit/golden")
-  target_link_libraries(${name} PRIVATE ${arg_LIBRARIES} GTest::gmock GTest::gtest_main)
-  if(NOT arg_OPTIMISED)
+  target_link_libraries(${name} PRIVATE ${arg_LIBRARIES} GTest::gmock)
+  if(arg_OPTIMISED) # these compute for long, and wait for nothing
+    target_link_libraries(${name} PRIVATE GTest::gtest_main)
+  else()
+    target_link_libraries(${name} PRIVATE unit_main)
     is_quick_to_compile(${name})
     share_precompiled_headers(${name})
   endif()
@@ -66,6 +76,13 @@ function(add_unit_tests name)
   if(arg_THREADS)
     add_dependencies(thread_tests ${name})
     set_property(TEST ${name} APPEND PROPERTY LABELS threads)
+  endif()
+endfunction()
+
+function(add_long_variant name target)
+  if(COROSYNC_EXPORTER_ALL_TESTS)
+    add_test(NAME ${name} COMMAND nice $<TARGET_FILE:${target}>)
+    set_tests_properties(${name} PROPERTIES LABELS long ENVIRONMENT EVERY_CLUSTER=1 TIMEOUT 1800)
   endif()
 endfunction()
 
@@ -103,9 +120,7 @@ add_unit_tests(every_cluster_tests OPTIMISED
   SOURCES every_cluster_test.cpp every_device_test.cpp
   LIBRARIES model)
 target_compile_options(every_cluster_tests PRIVATE -O2)
-add_test(NAME every_cluster_and_vote COMMAND nice $<TARGET_FILE:every_cluster_tests>)
-set_tests_properties(every_cluster_and_vote PROPERTIES
-  LABELS long ENVIRONMENT EVERY_CLUSTER=1 TIMEOUT 1800)
+add_long_variant(every_cluster_and_vote every_cluster_tests)
 
 add_unit_tests(simulator_tests
   SOURCES simulator_test.cpp
@@ -118,6 +133,7 @@ add_unit_tests(config_tests THREADS
     config/cmap_keys_test.cpp
     config/comparison_test.cpp
     config/configuration_checksum_test.cpp
+    config/defaults_test.cpp
     config/disk_test.cpp
     config/file_watch_test.cpp
     config/host_lookup_test.cpp
@@ -179,9 +195,7 @@ target_compile_definitions(checks_tests PRIVATE
 add_unit_tests(every_configuration_tests OPTIMISED
   SOURCES checks/every_configuration_test.cpp
   LIBRARIES checks chronicle)
-add_test(NAME every_configuration_and_reload COMMAND nice $<TARGET_FILE:every_configuration_tests>)
-set_tests_properties(every_configuration_and_reload PROPERTIES
-  LABELS long ENVIRONMENT EVERY_CLUSTER=1 TIMEOUT 1800)
+add_long_variant(every_configuration_and_reload every_configuration_tests)
 
 add_unit_tests(exposition_tests THREADS
   SOURCES
@@ -243,3 +257,16 @@ add_unit_tests(program_tests THREADS
     endpoints_test.cpp
     options_test.cpp
   LIBRARIES endpoints page_text print_model)
+
+if(COROSYNC_EXPORTER_ALL_TESTS)
+  add_executable(failing_cases main_test.cpp)
+  target_link_libraries(failing_cases PRIVATE unit_main)
+  is_quick_to_compile(failing_cases)
+  add_dependencies(unit_tests failing_cases)
+  add_test(NAME a_hang_is_named COMMAND failing_cases --gtest_filter=Hang.*)
+  add_test(NAME a_vain_wait_is_the_last COMMAND failing_cases --gtest_filter=Vain.*)
+  set_tests_properties(a_hang_is_named PROPERTIES LABELS static TIMEOUT 120
+    ENVIRONMENT UNIT_TEST_SECONDS=1 PASS_REGULAR_EXPRESSION "Hang.Forever has not ended in 1 s")
+  set_tests_properties(a_vain_wait_is_the_last PROPERTIES LABELS static TIMEOUT 120
+    ENVIRONMENT UNIT_TEST_SECONDS=6 PASS_REGULAR_EXPRESSION "Vain.Waits has waited in vain" FAIL_REGULAR_EXPRESSION "has run")
+endif()

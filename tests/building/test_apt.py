@@ -1,0 +1,194 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""The scripts that fetch and install, on other systems than Debian: one like Ubuntu, and one without apt.
+
+The real apt gets a local repository with its own key and the component universe, and installs into a directory.
+"""
+
+import functools
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+OLDEST_CMAKE = re.search(r'cmake_minimum_required\(VERSION ([\d.]+)', (ROOT / 'CMakeLists.txt').read_text())[1]
+SOURCES = ('civetweb', 'prometheus-cpp')
+
+
+def run(*command, **keywords):
+    return subprocess.run([*map(str, command)], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+                          stdin=subprocess.DEVNULL, **keywords)
+
+
+def write(path, text, mode=0o644):
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(text)
+    path.chmod(mode)
+
+
+def path_without(directory, *names):
+    """A PATH with all programs of the system but these."""
+    directory.mkdir()
+    for program in pathlib.Path('/usr/bin').iterdir():
+        if program.name not in names:
+            (directory / program.name).symlink_to(program)
+    return str(directory)
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.work.chmod(0o755)  # apt reads as a user of its own
+        self.clone = self.work / 'clone'
+        for script in ('deploy/civetweb', 'deploy/deb', 'deploy/packages', 'deploy/quickstart', 'deploy/stack.sh',
+                       'tests/run'):
+            write(self.clone / script, (ROOT / script).read_text(), 0o755)
+
+
+class WithoutAptTest(Case):
+    def test_each_command_points_to_the_manual_at_once(self):
+        path = path_without(self.work / 'bin', 'apt-get', 'sudo')
+        self.assertIn('\n## Build from source\n', (ROOT / 'docs' / 'install.md').read_text())
+        for script in ('deploy/quickstart', 'tests/run', 'deploy/deb', 'deploy/civetweb'):
+            done = run(self.clone / script, env={'PATH': path})
+            self.assertEqual(done.returncode, 1, script)
+            self.assertRegex(done.stdout, r'\A\w+: this system has no apt: see "Build from source" in \S+\n\Z')
+
+
+class LikeUbuntuTest(Case):
+    @classmethod
+    def setUpClass(cls):
+        cls.shared = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.shared.chmod(0o755)
+        cls.repository = cls.shared / 'repository'
+        universe = cls.repository / 'dists' / 'noble' / 'universe'
+        (cls.repository / 'pool').mkdir(parents=True)
+        do = functools.partial(run, check=True, cwd=cls.repository)
+
+        for name in SOURCES:
+            source = cls.shared / name
+            write(source / 'README', f'{name} from universe\n')
+            write(source / 'debian/source/format', '3.0 (native)\n')
+            write(source / 'debian/control', f'Source: {name}\nMaintainer: a <a@example.com>\n\n'
+                                             f'Package: {name}\nArchitecture: all\n')
+            write(source / 'debian/changelog', f'{name} (1) noble; urgency=low\n\n  * x\n\n'
+                                               ' -- a <a@example.com>  Thu, 01 Jan 2026 00:00:00 +0000\n')
+            do('dpkg-source', '--build', source, cwd=cls.repository / 'pool')
+        for name, more in (('cmake', 'Version: 3.22.1-1ubuntu1'), ('cmark', 'Version: 1'), ('wget', 'Version: 1'),
+                           ('chromium-browser', 'Version: 2:1snap1\nProvides: chromium')):
+            write(cls.shared / name / 'DEBIAN/control',
+                  f'Package: {name}\n{more}\nArchitecture: all\nMaintainer: a <a@example.com>\nDescription: x\n')
+            (cls.shared / name / 'DEBIAN').chmod(0o755)
+            do('dpkg-deb', '--build', cls.shared / name, 'pool')
+        index = functools.partial(subprocess.check_output, text=True, cwd=cls.repository)
+        architecture = index(['dpkg', '--print-architecture']).strip()
+        write(universe / 'source/Sources', index(['apt-ftparchive', '-qq', 'sources', 'pool']))
+        write(universe / f'binary-{architecture}/Packages', index(['apt-ftparchive', '-qq', 'packages', 'pool']))
+        write(universe.parent / 'Release', 'Suite: noble\n' + index(['apt-ftparchive', 'release', universe.parent]))
+
+        home = cls.shared / 'gnupg'
+        home.mkdir(mode=0o700)
+        cls.addClassCleanup(run, 'gpgconf', '--homedir', home, '--kill', 'all')
+        gpg = functools.partial(do, 'gpg', '--homedir', home, '--batch', '--passphrase', '')
+        for name in ('archive', 'stranger'):
+            gpg('--quick-generate-key', name, 'ed25519', 'sign', 'never')
+            gpg('--output', cls.shared / f'{name}.gpg', '--export', name)
+            (cls.shared / f'{name}.gpg').chmod(0o644)
+        gpg('--local-user', 'archive', '--output', universe.parent / 'InRelease', '--clearsign',
+            universe.parent / 'Release')
+
+    def setUp(self):
+        super().setUp()
+        self.root = self.work / 'root'
+        self.etc = self.root / 'etc' / 'apt'
+        self.status = self.root / 'var/lib/dpkg/status'
+        for directory in ('etc/apt/apt.conf.d', 'etc/apt/preferences.d', 'etc/apt/trusted.gpg.d', 'var/log/apt',
+                          'var/lib/apt/lists/partial', 'var/cache/apt/archives/partial', 'var/lib/dpkg/updates'):
+            (self.root / directory).mkdir(parents=True)
+        write(self.status, '')
+        write(self.work / 'apt.conf', f'Dir "{self.root}";\nDir::State::status "{self.status}";\n'
+              f'DPkg::Options {{"--root={self.root}"; "--log=/dev/null";}};\n')
+        self.environment = {'APT_CONFIG': self.work / 'apt.conf', 'DPKG_ADMINDIR': self.status.parent,
+                            'PATH': path_without(self.work / 'bin', 'cmake')}
+
+    def name_the_repository(self, key='archive'):
+        write(self.etc / 'sources.list.d' / 'ubuntu.sources',
+              f'Types: deb\nURIs: file:{self.repository}\nSuites: noble\nComponents: universe\n'
+              f'Signed-By: {self.shared / key}.gpg\n')
+
+    def script(self, name, *arguments):
+        return run(self.clone / 'deploy' / name, *arguments, env=self.environment)
+
+    def assert_fetches(self):
+        done = self.script('civetweb')
+        self.assertEqual(done.returncode, 0, done.stdout)
+        for name in SOURCES:
+            self.assertEqual((self.clone / 'build' / name / 'README').read_text(), f'{name} from universe\n')
+
+    def test_the_sources_come_with_the_key_that_the_machine_names(self):
+        self.name_the_repository()
+        self.assert_fetches()
+
+    def test_the_sources_come_with_the_older_format_and_the_keys_of_all_repositories(self):
+        write(self.etc / 'sources.list',
+              f'deb cdrom:[Ubuntu]/ noble main\n# deb-src file:/none noble main\ndeb file:/none noble main\n'
+              f'deb file:{self.repository} noble universe\n')
+        shutil.copy(self.shared / 'archive.gpg', self.etc / 'trusted.gpg.d')
+        self.assert_fetches()
+
+    def test_sources_with_another_key_are_refused(self):
+        self.name_the_repository(key='stranger')
+        done = self.script('civetweb')
+        self.assertEqual(done.returncode, 1)
+        self.assertIn('is not signed', done.stdout)
+        self.assertEqual(list((self.clone / 'build').iterdir()), [])
+
+    def install(self, group, lacking):
+        """Runs deploy/packages on a machine that has all others of the group. Returns its output and what it adds."""
+        if os.geteuid():
+            self.skipTest('deploy/packages needs root')
+        self.name_the_repository()
+        present = set(self.script('packages', '--list', group).stdout.split()) - lacking
+        write(self.status, ''.join(f'Package: {name}\nStatus: install ok installed\nVersion: 1\nArchitecture: all\n'
+                                   'Maintainer: a\nDescription: x\n\n' for name in present))
+        done = self.script('packages', group)
+        return done, set(re.findall(r'^Package: (\S+)', self.status.read_text(), re.MULTILINE)) - present
+
+    def own_cmake(self, version):
+        write(self.work / 'bin' / 'cmake', f'#!/bin/sh\necho cmake version {version}\n', 0o755)
+
+    def test_the_snap_of_chromium_is_left_out(self):
+        done, added = self.install('test', lacking={'chromium', 'wget'})
+        self.assertEqual((done.returncode, added), (0, {'wget'}), done.stdout)
+        (self.work / 'bin' / 'apt-get').unlink()
+        write(self.work / 'bin' / 'apt-get', '#!/bin/sh\nexit 1\n', 0o755)
+        self.assertEqual(self.script('packages', 'test').stdout, '', 'the next run must not ask apt-get again')
+
+    def test_an_old_cmake_of_apt_is_named_before_anything_is_installed(self):
+        done, added = self.install('build', lacking={'cmake', 'cmark'})
+        self.assertEqual((done.returncode, added), (1, set()))
+        self.assertIn(f'needs CMake {OLDEST_CMAKE} or newer, but apt has 3.22.1', done.stdout)
+
+    def test_so_is_an_old_cmake_in_the_path(self):
+        self.own_cmake('3.24.9')
+        done, added = self.install('build', lacking={'cmark'})
+        self.assertEqual((done.returncode, added), (1, set()))
+        self.assertIn('/bin/cmake has 3.24.9', done.stdout)
+
+    def test_a_newer_cmake_in_the_path_takes_the_place_of_the_package(self):
+        self.own_cmake(f'{OLDEST_CMAKE}.0')
+        done, added = self.install('build', lacking={'cmake', 'cmark'})
+        self.assertEqual((done.returncode, added), (0, {'cmark'}), done.stdout)
+
+
+if __name__ == '__main__':
+    for tool in ('apt-ftparchive', 'dpkg-source', 'gpg'):
+        if not shutil.which(tool):
+            print(f'skipped: {tool} is missing: deploy/packages build repository')
+            sys.exit(77)
+    unittest.main(verbosity=2)

@@ -1,0 +1,100 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""A plain cmake, without a preset, in an archive of the source: its flags, its tests and its last words."""
+
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+ENVIRONMENT = {'PATH': os.environ['PATH']}  # without CXXFLAGS and CMAKE_…
+
+
+class ConfigureTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.source = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory())) / 'the source'
+        shutil.copytree(ROOT, cls.source, symlinks=True,
+                        ignore=shutil.ignore_patterns('.git', 'build', 'node_modules'))
+        cls.build = cls.source / 'build'
+        cls.said = subprocess.check_output(['cmake', '-S', '.', '-B', 'build'], cwd=cls.source, text=True,
+                                           env=ENVIRONMENT)
+        cls.cache = (cls.build / 'CMakeCache.txt').read_text()
+
+    def configure(self, *options, status=0):
+        """Starts from the cache of the plain run, without its build type, to save the search for libraries."""
+        (self.build / 'CMakeCache.txt').write_text(self.cache)
+        for old in self.build.rglob('CTestTestfile.cmake'):
+            old.unlink()
+        done = subprocess.run(['cmake', '-DCMAKE_BUILD_TYPE=', *options, self.build], env=ENVIRONMENT, text=True,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        self.assertEqual(done.returncode, status, done.stdout)
+        return ' '.join(done.stdout.split())
+
+    def commands(self):
+        return {entry['file']: entry['command']
+                for entry in json.loads((self.build / 'compile_commands.json').read_text())}
+
+    def flags(self, pattern):
+        """Those with which the program's core is compiled."""
+        return re.findall(rf'(?<= ){pattern}',
+                          next(command for command in self.commands().values() if '/model.dir/' in command))
+
+    def listed_tests(self):
+        """{name: labels}"""
+        listed = subprocess.check_output(['ctest', '--show-only=json-v1'], cwd=self.build, stderr=subprocess.DEVNULL)
+        return {test['name']: set(each['value']) for test in json.loads(listed or '{}').get('tests', [])
+                for each in test['properties'] if each['name'] == 'LABELS'}
+
+    def test_the_program_is_optimised_and_hardened(self):
+        self.assertIn('CMAKE_BUILD_TYPE:STRING=RelWithDebInfo\n', self.cache)
+        self.configure()
+        self.assertEqual(self.flags(r'(?:-O|-D_FORTIFY|-fstack-protector|-Werror)\S*'),
+                         ['-O2', '-D_FORTIFY_SOURCE=2', '-fstack-protector-strong'])
+
+    def test_the_type_and_the_flags_of_a_packager_win(self):
+        flags = ['-Os', '-Wp,-D_FORTIFY_SOURCE=3', '-fstack-protector-all']
+        for options, wanted in ((['-DCMAKE_CXX_FLAGS=' + ' '.join(flags)], flags),
+                                (['-DCMAKE_BUILD_TYPE=Debug'], ['-fstack-protector-strong'])):
+            self.configure(*options)
+            self.assertEqual(self.flags(r'(?:-O|\S*_FORTIFY|-fstack-protector)\S*'), wanted)
+
+    def test_ctest_has_only_tests_that_install_and_fetch_nothing(self):
+        self.configure()
+        tests = self.listed_tests()
+        self.assertEqual(set().union(*tests.values()), {'unit', 'threads', 'static', 'feature'})
+        self.assertLessEqual({'watch_tests', 'record_tests', 'alerts_of_quorum', 'feature_quorum'}, set(tests))
+
+    def test_either_option_turns_the_tests_off(self):
+        for option in ('BUILD_TESTING', 'COROSYNC_EXPORTER_TESTS'):
+            self.configure(f'-D{option}=OFF')
+            self.assertEqual(self.listed_tests(), {}, option)
+            self.assertEqual([command for command in self.commands().values() if '_tests.dir/' in command], [])
+
+    def test_the_last_lines_say_what_is_missing_without_the_sources(self):
+        last = ' '.join(self.said.splitlines()[-6:])
+        for words in ('no HTTPS', 'deploy/civetweb', 'COROSYNC_EXPORTER_CIVETWEB_SOURCE', '"Build from source"'):
+            self.assertIn(words, last)
+
+    def test_variables_name_the_sources(self):
+        if not (ROOT / 'build' / 'civetweb').exists():
+            self.skipTest('deploy/civetweb has not fetched the sources')
+        said = self.configure(f'-DCOROSYNC_EXPORTER_CIVETWEB_SOURCE={ROOT}/build/civetweb',
+                              f'-DCOROSYNC_EXPORTER_PROMETHEUS_CPP_SOURCE={ROOT}/build/prometheus-cpp')
+        self.assertNotIn('no HTTPS', said)
+        for words in ('HAS_TLS=1', f'{ROOT}/build/civetweb/src', f'{ROOT}/build/prometheus-cpp/core/include'):
+            self.assertTrue(any(words in command for command in self.commands().values()), words)
+        self.assertFalse((self.build / 'civetweb').exists(), 'deploy/civetweb would take it for the source')
+
+    def test_a_wrong_source_is_named(self):
+        for variable in ('COROSYNC_EXPORTER_CIVETWEB_SOURCE', 'COROSYNC_EXPORTER_PROMETHEUS_CPP_SOURCE'):
+            self.assertIn(f'{variable} is /none, but', self.configure(f'-D{variable}=/none', status=1))
+
+
+if __name__ == '__main__':
+    unittest.main(verbosity=2)
