@@ -324,6 +324,8 @@ class Administrator:
             wait_until(lambda: all(link in peer and peer[link].connected for node in self.conf.nodes
                                    for peer in self.lab.reachable(node).values() for link in self.conf.links),
                        lab.SETTLE_SECONDS, 'all links are up', pause=0.25)
-        if self.conf.has_device:
+        if self.conf.has_device and any('totem.cluster_name' not in self.lab.cmap(node) for node in self.conf.nodes):
+            self.start_cluster(self.conf)  # the device does not start without that line; see docs/checks.md
+        elif self.conf.has_device:
             self.device.start_arbiter()
             self.device.start_voting(2 * qdevice.VOTE_SECONDS, self.conf.nodes)

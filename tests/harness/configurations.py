@@ -45,6 +45,9 @@ class Configuration:
     has_members: bool = False  # the deprecated sections `member`
     has_node_list: bool = True
 
+    def __post_init__(self):
+        self.totem = dict(self.totem)  # styles share it, and tests edit it
+
     @property
     def transport(self):
         return self.totem.get('transport', 'udp' if IS_COROSYNC_2 else 'knet')
