@@ -22,6 +22,8 @@
 #
 # Work that fills the cores never runs beside the cluster of another test. So a test that has both is RUN_SERIAL.
 
+add_compile_options($<$<NOT:$<CONFIG:Debug>>:-g0>) # saves time
+
 if(COROSYNC_EXPORTER_BENCHMARKS OR COROSYNC_EXPORTER_TESTS)
   add_subdirectory(harness)
 endif()

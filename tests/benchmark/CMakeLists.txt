@@ -3,10 +3,9 @@ find_package(benchmark REQUIRED CONFIG)
 add_executable(static_answer static_answer.cpp)
 target_link_libraries(static_answer PRIVATE project_options civetweb)
 
-# The program's own parts, with the fake of corosync's libraries from the unit tests.
-add_library(program_on_fake STATIC program.cpp ../unit/fake_corosync.cpp ../unit/large_cluster.cpp)
-target_include_directories(program_on_fake PUBLIC . ../unit)
-target_link_libraries(program_on_fake PUBLIC endpoints watch)
+add_library(program_on_fake STATIC program.cpp)
+target_include_directories(program_on_fake PUBLIC .)
+target_link_libraries(program_on_fake PUBLIC large_cluster)
 
 add_executable(in_process in_process.cpp)
 target_link_libraries(in_process PRIVATE program_on_fake)

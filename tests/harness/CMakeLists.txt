@@ -20,9 +20,12 @@ add_library(put_clock MODULE put_clock.cpp)
 add_library(ipc_trace MODULE ipc_trace.cpp)
 target_link_libraries(ipc_trace PRIVATE PkgConfig::QB ${CMAKE_DL_LIBS})
 
-add_executable(large_page large_page.cpp ../unit/fake_corosync.cpp ../unit/large_cluster.cpp
-  ${PROJECT_SOURCE_DIR}/exporter/program/main.cpp)
+# The program's own parts, with the fake of corosync's libraries from the unit tests.
+add_library(large_cluster OBJECT ../unit/fake_corosync.cpp ../unit/large_cluster.cpp)
+target_include_directories(large_cluster PUBLIC ../unit)
+target_link_libraries(large_cluster PUBLIC endpoints watch)
+
+add_executable(large_page large_page.cpp ${PROJECT_SOURCE_DIR}/exporter/program/main.cpp)
 set_source_files_properties(${PROJECT_SOURCE_DIR}/exporter/program/main.cpp PROPERTIES
   COMPILE_DEFINITIONS main=exporter_main)
-target_include_directories(large_page PRIVATE ../unit)
-target_link_libraries(large_page PRIVATE endpoints watch)
+target_link_libraries(large_page PRIVATE large_cluster)

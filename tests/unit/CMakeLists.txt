@@ -10,7 +10,7 @@ endif()
 # the program, but not the tests.
 function(is_quick_to_compile target)
   set_target_properties(${target} PROPERTIES QUICK_TO_COMPILE ON UNITY_BUILD_BATCH_SIZE 0)
-  target_compile_options(${target} PRIVATE -O0 $<$<NOT:$<CONFIG:Debug>>:-g0>)
+  target_compile_options(${target} PRIVATE -O0)
 endfunction()
 
 # A fake of libquorum, libvotequorum, libcmap and libcfg that tests can control.

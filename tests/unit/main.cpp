@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The main function of the unit tests. It makes a test that waits in vain fail soon, with its name:
 //
-// - A case that hangs ends the program after UNIT_TEST_SECONDS, by default 60.
+// - A case that hangs ends the program after UNIT_TEST_SECONDS, by default 60; 0 means never.
 // - A case that fails after a sixth of that time is the last one, because the same cause would let
 //   hundreds of others wait as long.
 
@@ -38,7 +38,8 @@ class Deadline : public ::testing::EmptyTestEventListener {
 
   void OnTestEnd(const ::testing::TestInfo& test) override {
     alarm(0);
-    if (test.result()->Failed() && test.result()->elapsed_time() > seconds_ * 1000L / 6) {
+    if (seconds_ > 0 && test.result()->Failed() &&
+        test.result()->elapsed_time() > seconds_ * 1000L / 6) {
       std::printf("%s.%s has waited in vain, so the other cases are left out\n",
                   test.test_suite_name(), test.name());
       ::testing::GTEST_FLAG(fail_fast) = true;
