@@ -91,6 +91,12 @@ class ConfigureTest(unittest.TestCase):
             self.assertTrue(any(words in command for command in self.commands().values()), words)
         self.assertFalse((self.build / 'civetweb').exists(), 'deploy/civetweb would take it for the source')
 
+    def test_each_file_includes_what_fmt_11_has_moved(self):
+        """Debian's fmt is older, so no build would notice."""
+        texts = {file.name: file.read_text() for file in ROOT.glob('exporter/**/*.[ch]*')}
+        self.assertEqual([name for name, text in texts.items() if 'fmt::join' in text and 'fmt/ranges.h' not in text],
+                         [])
+
     def test_a_wrong_source_is_named(self):
         for variable in ('COROSYNC_EXPORTER_CIVETWEB_SOURCE', 'COROSYNC_EXPORTER_PROMETHEUS_CPP_SOURCE'):
             self.assertIn(f'{variable} is /none, but', self.configure(f'-D{variable}=/none', status=1))
