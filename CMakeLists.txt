@@ -15,7 +15,8 @@ set(COROSYNC_EXPORTER_REVISION "" CACHE STRING "Revision shown by build_info; em
 set(COROSYNC_EXPORTER_CIVETWEB_SOURCE "" CACHE PATH "The source of civetweb; empty: build/civetweb, or else the system's library")
 set(COROSYNC_EXPORTER_PROMETHEUS_CPP_SOURCE "" CACHE PATH
   "The source of prometheus-cpp; empty: build/prometheus-cpp, or else the system's library")
-option(CMAKE_UNITY_BUILD "Compile several files as one, which takes half of the time" ON)
+option(CMAKE_UNITY_BUILD "Compile the files of a target as one, which is much faster" ON)
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 0 CACHE STRING "The most files that are compiled as one; 0: all of a target")
 
 if(NOT BUILD_TESTING)
   set(COROSYNC_EXPORTER_TESTS OFF)

@@ -1,9 +1,13 @@
 # One target for each directory; dependencies point downwards only (ARCHITECTURE.md), which tests/check-layers enforces.
 
-if(NOT COROSYNC_EXPORTER_REVISION)
+# An archive of the source may lie in another repository.
+if(NOT COROSYNC_EXPORTER_REVISION AND EXISTS ${PROJECT_SOURCE_DIR}/.git)
   execute_process(COMMAND git -c safe.directory=* rev-parse --short HEAD
                   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
                   OUTPUT_VARIABLE COROSYNC_EXPORTER_REVISION OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
+endif()
+if(COROSYNC_EXPORTER_REVISION STREQUAL "")
+  set(COROSYNC_EXPORTER_REVISION unknown)
 endif()
 
 add_library(base STATIC

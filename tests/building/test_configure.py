@@ -97,6 +97,10 @@ class ConfigureTest(unittest.TestCase):
         self.assertEqual([name for name, text in texts.items() if 'fmt::join' in text and 'fmt/ranges.h' not in text],
                          [])
 
+    def test_the_revision_is_unknown(self):
+        self.configure()
+        self.assertRegex(self.commands()[f'{self.source}/exporter/base/version.cpp'], r'_REVISION=\\"unknown')
+
     def test_a_wrong_source_is_named(self):
         for variable in ('COROSYNC_EXPORTER_CIVETWEB_SOURCE', 'COROSYNC_EXPORTER_PROMETHEUS_CPP_SOURCE'):
             self.assertIn(f'{variable} is /none, but', self.configure(f'-D{variable}=/none', status=1))

@@ -9,7 +9,7 @@ endif()
 # Tests take longer to compile than to run. So they are not optimised, and UndefinedBehaviorSanitizer checks
 # the program, but not the tests.
 function(is_quick_to_compile target)
-  set_target_properties(${target} PROPERTIES QUICK_TO_COMPILE ON UNITY_BUILD_BATCH_SIZE 0)
+  set_target_properties(${target} PROPERTIES QUICK_TO_COMPILE ON)
   target_compile_options(${target} PRIVATE -O0)
 endfunction()
 

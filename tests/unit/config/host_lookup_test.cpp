@@ -2,6 +2,7 @@
 #include "config/host_lookup.h"
 
 #include <gmock/gmock.h>
+#include <netdb.h>
 #include <sys/socket.h>
 
 #include <atomic>
@@ -55,6 +56,11 @@ TEST_F(HostLookupTest, AnAddressNeedsNoNameServer) {
 }
 
 TEST_F(HostLookupTest, TheMachineKnowsLocalhost) {
+  addrinfo* found = nullptr;
+  if (getaddrinfo("localhost", nullptr, nullptr, &found) != 0) {
+    GTEST_SKIP() << "this system has no name localhost";
+  }
+  freeaddrinfo(found);
   EXPECT_THAT(HostLookup::resolve("localhost", AF_UNSPEC), ::testing::Contains("127.0.0.1"));
   EXPECT_THAT(HostLookup::resolve("localhost", AF_INET6),
               ::testing::Not(::testing::Contains("127.0.0.1")));
