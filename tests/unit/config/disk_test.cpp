@@ -53,9 +53,10 @@ TEST_F(DiskTest, UnitsAndDropInsOverrideEachOtherAsInSystemd) {
     write(file, "[Service]\nExecStart=\nExecStart=/usr/sbin/corosync -c " + conf + "\n");
   };
   for (const std::string file : {"corosync.service", "corosync.service.d/50.conf"}) {
-    for (const std::string place : {"lib", "usr/lib", "run", "etc"}) {
-      name(place + "/systemd/system/" + file, "/" + place + "/" + file);
-      EXPECT_EQ(found(), "/" + place + "/" + file);
+    for (const std::filesystem::path place : {"lib", "usr/lib", "run", "etc"}) {
+      const std::string conf = "/" / place / file;
+      name(place / "systemd/system" / file, conf);
+      EXPECT_EQ(found(), conf);
     }
   }
   name("etc/systemd/system/corosync.service.d/40.conf", "/earlier");
