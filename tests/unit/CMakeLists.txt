@@ -264,7 +264,8 @@ if(COROSYNC_EXPORTER_ALL_TESTS)
   is_quick_to_compile(failing_cases)
   add_dependencies(unit_tests failing_cases)
   add_test(NAME a_hang_is_named COMMAND failing_cases --gtest_filter=Hang.*)
-  add_test(NAME a_vain_wait_is_the_last COMMAND failing_cases --gtest_filter=Vain.*)
+  add_test(NAME a_vain_wait_is_the_last # tests/summary would take the rest of the output for a skip
+    COMMAND sh -c "'$<TARGET_FILE:failing_cases>' --gtest_filter='Vain.*' | grep -e 'in vain' -e 'has run'")
   set_tests_properties(a_hang_is_named PROPERTIES LABELS static TIMEOUT 120
     ENVIRONMENT UNIT_TEST_SECONDS=1 PASS_REGULAR_EXPRESSION "Hang.Forever has not ended in 1 s")
   set_tests_properties(a_vain_wait_is_the_last PROPERTIES LABELS static TIMEOUT 120
