@@ -42,8 +42,8 @@ struct Verdict {
 // The present state according to corosync. It exists only while the exporter is connected.
 struct Present {
   bool has_provider = false;
-  SteadyTime last_word{};     // the last callback, answer or new connection
   bool silence_told = false;  // fall_silent has reported the current silence
+  SteadyTime last_word{};     // the last callback, answer or new connection
   std::optional<Membership> membership{};
   std::optional<Verdict> verdict{};           // always empty without a quorum provider
   std::optional<SteadyTime> quorate_since{};  // as far as this connection has seen

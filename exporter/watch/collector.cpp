@@ -20,7 +20,7 @@ Collector::Collector(Groups groups, const Timing& timing, std::function<void()> 
     : call_check_interval_{timing.call_check_interval},
       wake_{std::move(wake)},
       calls_{timing},
-      readings_{calls_, drain_, groups, timing},
+      readings_{calls_, drain_, std::move(groups), timing},
       thread_{[this] { run(); }} {}
 
 Collector::~Collector() {

@@ -13,6 +13,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "config/host_lookup.h"
@@ -64,7 +65,7 @@ class Readings {
 
   // Connections that are given up go to `drain`.
   Readings(Calls& calls, Drain& drain, Groups groups, const Timing& timing)
-      : calls_{calls}, drain_{drain}, groups_{groups}, timing_{timing} {}
+      : calls_{calls}, drain_{drain}, groups_{std::move(groups)}, timing_{timing} {}
 
   // Reads each source that may be asked at `now`. Reports each part as soon as it is read, and then
   // SourceRead, ReadingFailed or ReadingInterrupted. If a call is cancelled, the reading ends,

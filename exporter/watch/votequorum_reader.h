@@ -22,6 +22,7 @@ class VotequorumReader {
   // The callback knows its address.
   VotequorumReader(const VotequorumReader&) = delete;
   VotequorumReader& operator=(const VotequorumReader&) = delete;
+  ~VotequorumReader() = default;
 
   // `voters`: the nodes that votequorum's quorum callback has named. For other nodes, votequorum
   // would return garbage.

@@ -22,7 +22,7 @@ Overloaded(Handlers...) -> Overloaded<Handlers...>;
 
 }  // namespace
 
-Watcher::Watcher(EventLoop& loop, Timing timing, Groups groups, const Logger& log,
+Watcher::Watcher(EventLoop& loop, Timing timing, const Groups& groups, const Logger& log,
                  Chronicle::Publish publish)
     : loop_{loop},
       timing_{timing},

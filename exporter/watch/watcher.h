@@ -30,7 +30,7 @@ namespace corosync_exporter::watch {
 class Watcher {
  public:
   // `publish` gets the state and the timeline after each batch of events.
-  Watcher(EventLoop& loop, Timing timing, Groups groups, const Logger& log,
+  Watcher(EventLoop& loop, Timing timing, const Groups& groups, const Logger& log,
           Chronicle::Publish publish);
 
   // Begins to connect.
