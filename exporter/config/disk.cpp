@@ -121,10 +121,12 @@ bool is_file_of_start(const std::string& path, const Search& search) try {
     return path == file_among(arguments).value_or(model::usual_corosync_conf);
   }
   const Service service = read_service(search.root);
+  // Nobody replaces it, but it and its parents get new files all the time.
+  const fs::path runtime_units = search.root / "run/systemd/system";
   return path ==
              file_of_service(service.text, search.dialect).value_or(model::usual_corosync_conf) &&
          std::ranges::all_of(service.sources, [&](const fs::path& source) {
-           return is_unchanged_since(source, *start);
+           return is_unchanged_since(source, *start, runtime_units);
          });
 } catch (const std::runtime_error&) {
   return false;

@@ -69,7 +69,8 @@ std::optional<SystemTime> start_of_corosync(int pid, const std::filesystem::path
 
 // Follows the path name by name, as the kernel does. A name that gets another target changes the
 // ctime of both its directory and that target. So one old ctime of the two proves that it has not.
-bool is_unchanged_since(const std::filesystem::path& path, SystemTime time) {
+bool is_unchanged_since(const std::filesystem::path& path, SystemTime time,
+                        const std::filesystem::path& fixed) {
   constexpr int most_symbolic_links = 40;
   const auto is_old = [&](const std::filesystem::path& one) {
     const auto status = status_of(one);
@@ -80,7 +81,9 @@ bool is_unchanged_since(const std::filesystem::path& path, SystemTime time) {
   for (int links = 0; !names.empty() && links <= most_symbolic_links;) {
     const std::filesystem::path next = reached / names.front();
     names.pop_front();
-    if (next != "/" && !is_old(reached) && !is_old(next)) {
+    const bool is_fixed =
+        std::mismatch(next.begin(), next.end(), fixed.begin(), fixed.end()).first == next.end();
+    if (!is_fixed && !is_old(reached) && !is_old(next)) {
       return false;
     }
     std::error_code is_no_link;

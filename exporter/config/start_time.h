@@ -17,7 +17,8 @@ namespace corosync_exporter::config {
                                                           const std::filesystem::path& root);
 
 // Whether the path has led to the same content ever since `time`, through the same directories and
-// symbolic links. A new mount does not show.
-[[nodiscard]] bool is_unchanged_since(const std::filesystem::path& path, SystemTime time);
+// symbolic links. A new mount does not show. The way to `fixed` is taken as unchanged.
+[[nodiscard]] bool is_unchanged_since(const std::filesystem::path& path, SystemTime time,
+                                      const std::filesystem::path& fixed = "/");
 
 }  // namespace corosync_exporter::config

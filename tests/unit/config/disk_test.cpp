@@ -98,6 +98,18 @@ TEST_F(OriginTest, AFileIsThatOfTheStartUntilItIsWritten) {
   EXPECT_EQ(origin(), Origin::unknown);
 }
 
+TEST_F(OriginTest, OnlyItsOwnChangeCountsForADropInBelowRun) {
+  const std::string drop_in = "run/systemd/system/corosync.service.d/limit.conf";
+  write(drop_in, "");
+  start();
+  for (const std::string busy : {"run", "run/systemd", "run/systemd/system"}) {
+    write(busy + "/new", "");
+  }
+  EXPECT_EQ(origin(), Origin::same_file);
+  write(drop_in, "");
+  EXPECT_EQ(origin(), Origin::unknown);
+}
+
 TEST_F(OriginTest, AnotherOldFileIsNotThatOfTheStart) {
   start();
   EXPECT_EQ(origin(other), Origin::unknown);
