@@ -111,6 +111,7 @@ add_unit_tests(model_tests
     random_events_test.cpp
     retransmits_test.cpp
     settlement_test.cpp
+    symptoms_test.cpp
     timeline_test.cpp
     view_test.cpp
   LIBRARIES model print_model)

@@ -5,7 +5,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <chrono>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -22,10 +24,12 @@ using namespace model;
 
 namespace {
 
+using ::testing::AllOf;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 using ::testing::Not;
+using ::testing::StartsWith;
 
 // A quorate partition of the nodes 1 to `members`, as node 1 sees it. Tests change the readings.
 struct Seen {
@@ -234,6 +238,77 @@ TEST(MayStopTest, ANodeThatIsListedTwiceMayNotComeBackAndIsNotCalledMissing) {
   seen.running.listed_twice = {.kind = ListedTwice::Kind::name, .value = "node4"};
   EXPECT_THAT(seen.notes("node4"), ElementsAre(HasSubstr("may not come back: the node list has")));
   EXPECT_THAT(seen.page(), HasSubstr("the entry with id 5 (also named node4) is missing"));
+}
+
+TEST(MayStopTest, AnAddressThatKnetHasForTwoNodesIsListedTwice) {
+  const auto notes_if_node3_is_at = [](const std::string& address) {
+    const auto at = [](const std::string& remote) {
+      const LinkStatus link{.enabled = true,
+                            .connected = true,
+                            .local_address = "10.0.0.1",
+                            .remote_address = remote};
+      return Reachability{.reachable = true, .links = {{LinkNumber{}, link}}};
+    };
+    Seen seen{3, 3};
+    seen.running.nodes.resize(3);
+    const Story story =
+        seen.story().read(ReachabilityRead{{{id(2), at("10.0.0.2")}, {id(3), at(address)}}});
+    const SteadyTime now = story.now().steady;
+    return in_words(concerns_about(View{story.state(), now}, {"node3"}, now));
+  };
+  EXPECT_THAT(notes_if_node3_is_at("10.0.0.3"), IsEmpty());
+  EXPECT_THAT(notes_if_node3_is_at("10.0.0.2"),
+              ElementsAre(HasSubstr("10.0.0.2 twice (ids 2 and 3)")));
+  EXPECT_THAT(notes_if_node3_is_at("10.0.0.1"),
+              ElementsAre(HasSubstr("10.0.0.1 twice (ids 1 and 3)")));
+}
+
+TEST(MayStopTest, EachConcernHasItsCodeAndNamesItsSubject) {
+  const auto note = [](const Concerns& concerns) {
+    std::string all;
+    for (const Note& one : notes_of(concerns)) {
+      all += std::string{one.code} + ": " + one.text;
+    }
+    return all;
+  };
+  EXPECT_EQ(note({}), "");
+  EXPECT_EQ(note({.membership_age = std::chrono::seconds{12}}),
+            "membership_young: the membership changed 12 s ago");
+  EXPECT_EQ(note({.on_last_link = {"a", "b"}}), "last_link: only one link each to a and b is up");
+  EXPECT_THAT(note({.has_stuck_client = "a"}),
+              StartsWith("client_stuck: a client of corosync on a does not read"));
+  EXPECT_THAT(note({.reload_failed = true}),
+              StartsWith("reload_failed: the node may not come back"));
+  EXPECT_THAT(note({.next_start = NextStart{.not_compared = "of this", .is_pending = true}}),
+              StartsWith("file_pending: corosync.conf is not compared, because of this"));
+  EXPECT_THAT(note({.next_start = NextStart{.error = FileError{.reason = "a typo"}}}),
+              AllOf(StartsWith("will_not_start: "), HasSubstr("a typo")));
+  EXPECT_THAT(note({.outdated = {"a"}}),
+              AllOf(StartsWith("config_outdated: "), HasSubstr("is lower on a than")));
+}
+
+TEST(MayStopTest, AnUnknownAnswerNamesWhatIsInDoubt) {
+  const std::map<Cause, std::string> doubts{
+      {Cause::tie_breaker, "which node breaks the tie"},
+      {Cause::not_connected, "corosync does not answer"},
+      {Cause::no_quorum, "has no quorum"},
+      {Cause::forming, "a new membership is forming"},
+      {Cause::not_read, "have been read yet"},
+      {Cause::busy, "busy or hangs"},
+      {Cause::no_proof, "no recent proof"},
+      {Cause::unreachable, "another member is not reachable"},
+      {Cause::unknown_member, "is not in the answering node's corosync.conf"},
+      {Cause::vote_missing, "does not vote on each remaining node"},
+      {Cause::vote_unproven, "even if qnetd is gone"},
+      {Cause::vote_contested, "may vote for a missing node"},
+      {Cause::vote_uncertain, "may or may not vote in time"},
+      {Cause::last_man_standing, "last_man_standing may change"},
+      {Cause::allow_downscale, "allow_downscale changes"},
+      {Cause::several, "the order in which the nodes stop"}};
+  for (const auto& [cause, doubt] : doubts) {
+    EXPECT_THAT(in_words(Foretold{.cause = cause}),
+                AllOf(StartsWith("unknown whether a stop is safe: "), HasSubstr(doubt)));
+  }
 }
 
 TEST(MayStopTest, ANoteSaysThatTheConfigurationIsNotKnown) {

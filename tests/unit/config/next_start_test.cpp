@@ -99,6 +99,23 @@ TEST_F(NextStartTest, WhatCorosyncRefusesOnlyAfterItsTestIsAnError) {
               HasSubstr("quorum.provider must be one of"));
 }
 
+TEST_F(NextStartTest, AValueInLoggingMustBeOneOfItsChoices) {
+  const auto error = [&](const std::string& lines) {
+    const auto next = next_start_of(file(text() + "logging {\n" + lines + "\n}\n"), &state, nodes);
+    return next.error ? next.error->reason : "";
+  };
+  for (const char* const right :
+       {"to_syslog: yes", "syslog_priority: Warning", "syslog_facility: local3", "debug: trace",
+        "timestamp: hires", "blackbox: off", "logfile: /any"}) {
+    EXPECT_EQ(error(right), "") << right;
+  }
+  for (const char* const wrong :
+       {"to_syslog: true", "syslog_priority: loud", "syslog_facility: local8", "debug: yes",
+        "timestamp: yes", "blackbox: no", "logger_subsys {\nsubsys: QUORUM\ndebug: yes\n}"}) {
+    EXPECT_THAT(error(wrong), HasSubstr("must be one of")) << wrong;
+  }
+}
+
 TEST_F(NextStartTest, WithoutTheFileWhatIsLoadedIsCompared) {
   const File unreadable{.unreadable = "Permission denied"};
   EXPECT_EQ(found(unreadable), "");

@@ -3,11 +3,13 @@
 #include "kernel/sock_diag.h"
 
 #include <gtest/gtest.h>
+#include <netinet/in.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 
 #include <algorithm>
 #include <array>
+#include <system_error>
 #include <vector>
 
 namespace corosync_exporter::kernel {
@@ -44,6 +46,29 @@ TEST(SockDiagTest, ShowsThePeerAndTheUnreadBytesAmongManySockets) {
   EXPECT_EQ(kernel.unread(reader), 3U);
   ends.clear();
   EXPECT_EQ(kernel.unread(reader), std::nullopt);
+}
+
+TEST(SockDiagTest, ShowsTheAddressAndPortOfAUdpSocket) {
+  const Descriptor bound{socket(AF_INET, SOCK_DGRAM, 0)};
+  sockaddr_in address{};
+  address.sin_family = AF_INET;
+  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  socklen_t size = sizeof address;
+  ASSERT_EQ(bind(bound.get(), reinterpret_cast<sockaddr*>(&address), size), 0);
+  ASSERT_EQ(getsockname(bound.get(), reinterpret_cast<sockaddr*>(&address), &size), 0);
+
+  std::vector<UdpSocket> all;
+  try {
+    all = SockDiag{}.udp_sockets();
+  } catch (const std::system_error& error) {
+    if (error.code() != std::errc::no_such_file_or_directory) {
+      throw;
+    }
+    GTEST_SKIP() << "the kernel lacks udp_diag";
+  }
+  EXPECT_TRUE(std::ranges::any_of(all, [&](const UdpSocket& one) {
+    return one.address == "127.0.0.1" && one.port == ntohs(address.sin_port) && !one.is_group;
+  }));
 }
 
 }  // namespace
