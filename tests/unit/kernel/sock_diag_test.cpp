@@ -3,12 +3,14 @@
 #include "kernel/sock_diag.h"
 
 #include <gtest/gtest.h>
+#include <linux/netlink.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <system_error>
 #include <vector>
 
@@ -21,7 +23,17 @@ Inode inode_of(const Descriptor& socket) {
   return static_cast<Inode>(status.st_ino);
 }
 
-TEST(SockDiagTest, ShowsThePeerAndTheUnreadBytesAmongManySockets) {
+class SockDiagTest : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    const Descriptor probe{socket(AF_NETLINK, SOCK_DGRAM, NETLINK_SOCK_DIAG)};
+    if (probe.get() < 0 && errno == EPROTONOSUPPORT) {
+      GTEST_SKIP() << "this system has no sock_diag, as under qemu-user";
+    }
+  }
+};
+
+TEST_F(SockDiagTest, ShowsThePeerAndTheUnreadBytesAmongManySockets) {
   std::vector<Descriptor> ends;
   while (ends.size() < 900) {  // more than one part of an answer holds
     std::array<int, 2> pair{};
@@ -48,7 +60,7 @@ TEST(SockDiagTest, ShowsThePeerAndTheUnreadBytesAmongManySockets) {
   EXPECT_EQ(kernel.unread(reader), std::nullopt);
 }
 
-TEST(SockDiagTest, ShowsTheAddressAndPortOfAUdpSocket) {
+TEST_F(SockDiagTest, ShowsTheAddressAndPortOfAUdpSocket) {
   const Descriptor bound{socket(AF_INET, SOCK_DGRAM, 0)};
   sockaddr_in address{};
   address.sin_family = AF_INET;
