@@ -23,7 +23,8 @@ using Nodes = std::uint32_t;  // a bit for each node; the lowest is node 1
 
 // corosync.conf
 struct File {
-  std::vector<std::uint32_t> votes{};
+  // Bytes, because on big endian, gcc 12's library misorders vectors of wider unsigned numbers.
+  std::vector<std::uint8_t> votes{};
   std::uint32_t expected_votes = 0;
   bool two_node = false;
   std::optional<bool> wait_for_all{};
