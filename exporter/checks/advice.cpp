@@ -17,6 +17,7 @@ namespace steps {
 Step add_device() {
   return {"add a quorum device", [](QuorumSection& section) {
             section.has_device = true;
+            section.is_ffsplit = true;
             section.device_votes = 1;
           }};
 }
@@ -49,6 +50,10 @@ Step remove_last_man_standing() {
 Step remove_tie_breaker() {
   return {"remove auto_tie_breaker",
           [](QuorumSection& section) { section.auto_tie_breaker = false; }};
+}
+Step remove_tracking() {
+  return {"remove expected_votes_tracking",
+          [](QuorumSection& section) { section.expected_votes_tracking = false; }};
 }
 Step remove_two_node() {
   return {"remove two_node", [](QuorumSection& section) { section.two_node = false; }};
@@ -87,8 +92,32 @@ Step use_lms(const QuorumSection& section) {
 
 namespace {
 
-// The next step towards a file with which corosync starts, and which has no hazard.
-std::optional<Step> precaution(const QuorumSection& section) {
+// Corosync may go on expecting votes that the advice takes away, and wait_for_all needs each one.
+std::optional<Step> towards_quorum(const QuorumSection& before, const QuorumSection& section) {
+  if (section.node_votes.empty()) {
+    return std::nullopt;
+  }
+  const std::uint64_t all = all_votes(section);
+  if (section.expected_votes > all &&
+      (all < all_votes(before) || waits_for_all(section) || section.expected_votes >= 2 * all)) {
+    return steps::remove_expected_votes();
+  }
+  // Both options keep the highest number on the disk. A device that is refused has not counted.
+  if (all < all_votes(before) &&
+      (listed_votes(section) < listed_votes(before) || !refusal_at_start(before))) {
+    if (section.expected_votes_tracking) {
+      return steps::remove_tracking();
+    }
+    if (section.allow_downscale) {
+      return steps::remove_allow_downscale();
+    }
+  }
+  return waits_for_all(section) || !before.has_device ? towards_a_working_device(section)
+                                                      : std::nullopt;
+}
+
+// The next step towards a file with which corosync starts and gains quorum, without a hazard.
+std::optional<Step> precaution(const QuorumSection& before, const QuorumSection& section) {
   if (const auto refusal = refusal_at_start(section)) {
     return remedies_for(*refusal, section).front();
   }
@@ -110,7 +139,7 @@ std::optional<Step> precaution(const QuorumSection& section) {
       has_hazard(rules, Hazard::two_node_without_wait_for_all)) {
     return steps::set_wait_for_all();
   }
-  return std::nullopt;
+  return towards_quorum(before, section);
 }
 
 // Whether a reload would leave an option in force that `changed` lacks, or leave wait_for_all off.
@@ -128,28 +157,38 @@ bool needs_restart(const Facts& facts, const QuorumSection& changed) {
       (waits || listed_votes(changed) % 2 == 0);
   return (waits_for_all(changed) && !waits) || (breaks_ties && !starts_with_tie_breaker(changed)) ||
          (in_force.last_man_standing && !changed.last_man_standing) ||
-         (in_force.allow_downscale && !changed.allow_downscale);
+         (in_force.allow_downscale && !changed.allow_downscale) ||
+         (section.expected_votes_tracking && !changed.expected_votes_tracking);
 }
 
 // What must be done together with a choice.
 struct Precautions {
   std::vector<std::string> words{};
   bool needs_restart = false;
+  bool is_for_the_goal = false;  // not only for safety
 
   [[nodiscard]] std::size_t effort() const { return words.size() + (needs_restart ? 1 : 0); }
   bool operator==(const Precautions&) const = default;
 };
 
-Precautions precautions(const Facts& facts, const Step& choice) {
-  constexpr std::size_t most = 8;  // more than any file needs
+Precautions precautions(const Facts& facts, const Step& choice, Goal goal) {
+  constexpr std::size_t most = 12;  // more than any file needs
   QuorumSection changed = *facts.configured;
   choice.change(changed);
-  std::vector<std::string> words;
-  for (auto step = precaution(changed); step && words.size() < most; step = precaution(changed)) {
-    words.push_back(step->words);
+  Precautions all{.needs_restart = choice.needs_restart};
+  while (all.words.size() < most) {
+    const auto for_the_goal = goal != nullptr ? goal(changed) : std::nullopt;
+    const auto step = for_the_goal ? for_the_goal : precaution(*facts.configured, changed);
+    if (!step) {
+      break;
+    }
     step->change(changed);
+    all.words.push_back(step->words);
+    all.needs_restart = all.needs_restart || step->needs_restart;
+    all.is_for_the_goal = all.is_for_the_goal || for_the_goal;
   }
-  return {std::move(words), choice.needs_restart || needs_restart(facts, changed)};
+  all.needs_restart = all.needs_restart || needs_restart(facts, changed);
+  return all;
 }
 
 // "A.", "A, or b." or "A, b, or c."
@@ -198,11 +237,39 @@ std::vector<Step> remedies_for(model::Refusal refusal, const QuorumSection& sect
            [](QuorumSection& changed) { changed.lists_this_node = true; }}};
 }
 
-Advice advice_on(const Facts& facts, const std::vector<Step>& choices) {
+// The conditions of qdevice_net_algo_ffsplit_init in corosync-qdevice.
+std::optional<Step> towards_a_working_device(const QuorumSection& section) {
+  if (!section.has_device || !section.is_ffsplit) {
+    return std::nullopt;
+  }
+  if (section.device_votes != 1U) {
+    return steps::set_device_votes(1);
+  }
+  return has_one_vote_each(section.node_votes) ? std::nullopt
+                                               : std::optional{steps::give_one_vote_each()};
+}
+
+bool can_have_tie_breaker(const QuorumSection& section) {
+  return !section.has_device && (listed_votes(section) % 2 == 0 || section.wait_for_all == true);
+}
+
+std::optional<Step> towards_no_disabled_option(const QuorumSection& section) {
+  const auto disabled = disabled_at_start(section);
+  if (disabled == model::DisabledOption::tie_breaker_for_its_node &&
+      can_have_tie_breaker(section)) {
+    return with_restart(steps::set_tie_breaker_node());
+  }
+  if (disabled == model::DisabledOption::two_node_for_tie_breaker) {
+    return steps::remove_two_node();
+  }
+  return disabled ? std::optional{steps::remove_tie_breaker()} : std::nullopt;
+}
+
+Advice advice_on(const Facts& facts, const std::vector<Step>& choices, Goal goal) {
   std::vector<std::string> best;
   Precautions fewest;
   for (const Step& choice : choices) {
-    auto more = precautions(facts, choice);
+    auto more = precautions(facts, choice, goal);
     if (best.empty() || more.effort() < fewest.effort()) {
       best = {choice.words};
       fewest = std::move(more);
@@ -212,7 +279,8 @@ Advice advice_on(const Facts& facts, const std::vector<Step>& choices) {
   }
   std::string change = sentence_of(best);
   if (!fewest.words.empty()) {
-    change += fmt::format(" To be safe, also {}.", fmt::join(fewest.words, ", and "));
+    change += fmt::format(" {} {}.", fewest.is_for_the_goal ? "Also" : "To be safe, also",
+                          fmt::join(fewest.words, ", and "));
   }
   return {.change = change, .apply = fewest.needs_restart ? apply_by_restart(facts) : ""};
 }

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,7 @@ namespace steps {
 [[nodiscard]] Step remove_expected_votes();
 [[nodiscard]] Step remove_last_man_standing();
 [[nodiscard]] Step remove_tie_breaker();
+[[nodiscard]] Step remove_tracking();
 [[nodiscard]] Step remove_two_node();
 [[nodiscard]] Step set_device_votes(std::uint64_t votes);
 [[nodiscard]] Step set_expected_votes(std::uint64_t votes);
@@ -43,8 +45,20 @@ namespace steps {
 
 [[nodiscard]] std::vector<Step> remedies_for(model::Refusal refusal, const QuorumSection& section);
 
-// Offers the mildest of the `choices`, and names what else must change so that corosync starts and
-// no split brain is possible. REQUIRES: facts.configured, and at least one choice.
-[[nodiscard]] Advice advice_on(const Facts& facts, const std::vector<Step>& choices);
+// Gives the next step that a section needs, or none once the goal is reached.
+using Goal = std::optional<Step> (*)(const QuorumSection&);
+
+// A Goal: corosync-qdevice accepts the votes, if there is a device.
+[[nodiscard]] std::optional<Step> towards_a_working_device(const QuorumSection& section);
+// Whether auto_tie_breaker would stay on, with a valid node and without two_node.
+[[nodiscard]] bool can_have_tie_breaker(const QuorumSection& section);
+// A Goal: corosync turns no configured option off.
+[[nodiscard]] std::optional<Step> towards_no_disabled_option(const QuorumSection& section);
+
+// Offers the mildest of the `choices`, and names what else must change so that corosync starts, the
+// whole cluster has quorum, and no split brain is possible. Give a `goal` if a choice alone may not
+// end the finding. REQUIRES: facts.configured, and at least one choice.
+[[nodiscard]] Advice advice_on(const Facts& facts, const std::vector<Step>& choices,
+                               Goal goal = nullptr);
 
 }  // namespace corosync_exporter::checks

@@ -36,14 +36,18 @@ Problem problem_of(DisabledOption disabled, const Facts& facts) {
     case DisabledOption::tie_breaker_for_its_node:
       return {.message = turns_off("auto_tie_breaker", in_force.auto_tie_breaker,
                                    "auto_tie_breaker_node is not valid"),
-              .advice = advice_on(facts, {with_restart(steps::set_tie_breaker_node()),
-                                          steps::remove_tie_breaker()})};
+              .advice = advice_on(facts,
+                                  can_have_tie_breaker(section)
+                                      ? std::vector{with_restart(steps::set_tie_breaker_node()),
+                                                    steps::remove_tie_breaker()}
+                                      : std::vector{steps::remove_tie_breaker()},
+                                  towards_no_disabled_option)};
     case DisabledOption::two_node_for_tie_breaker:
       // Without the tie breaker, two_node would let both sides of a split keep their quorum.
       return {.message =
                   turns_off("two_node", in_force.two_node, "auto_tie_breaker is configured, too") +
                   (starts_with_tie_breaker(section) ? "" : " " + for_odd_votes),
-              .advice = advice_on(facts, {steps::remove_two_node()})};
+              .advice = advice_on(facts, {steps::remove_two_node()}, towards_no_disabled_option)};
     case DisabledOption::tie_breaker_for_odd_votes:
       return {.message = for_odd_votes,
               .advice = advice_on(
@@ -81,31 +85,36 @@ std::optional<Problem> blocked_until_restart(const Facts& facts) {
   return std::nullopt;
 }
 
-// The first two are the conditions of qdevice_net_algo_ffsplit_init in corosync-qdevice.
 std::optional<Problem> misfit_of_ffsplit(const Facts& facts) {
   const QuorumSection& options = *facts.configured;
+  const bool is_odd = options.node_votes.size() % 2 == 1;
+  const auto step = towards_a_working_device(options);
+  if (!is_odd && !step) {
+    return std::nullopt;
+  }
+  const Advice advice = advice_on(
+      facts,
+      is_odd ? std::vector{steps::remove_device(), steps::add_node(), steps::use_lms(options)}
+             : std::vector{*step},
+      towards_a_working_device);
   if (options.device_votes != 1U) {
     return Problem{.message = fmt::format(
                        "corosync-qdevice runs ffsplit only if the device's votes are set to 1, and "
                        "they are {}.",
                        options.device_votes ? std::to_string(*options.device_votes) : "not set"),
-                   .advice = advice_on(facts, {steps::set_device_votes(1)})};
+                   .advice = advice};
   }
   if (!has_one_vote_each(options.node_votes)) {
     return Problem{
         .message = fmt::format("corosync-qdevice runs ffsplit only if each node has one "
                                "vote, and the {} nodes have {}.",
                                options.node_votes.size(), fmt::join(options.node_votes, ", ")),
-        .advice = advice_on(facts, {steps::give_one_vote_each()})};
+        .advice = advice};
   }
-  if (options.node_votes.size() % 2 == 1) {
-    return Problem{.message = fmt::format("The device's algorithm ffsplit is meant for an even "
-                                          "number of nodes, and this cluster has {}.",
-                                          options.node_votes.size()),
-                   .advice = advice_on(facts, {steps::remove_device(), steps::add_node(),
-                                               steps::use_lms(options)})};
-  }
-  return std::nullopt;
+  return Problem{.message = fmt::format("The device's algorithm ffsplit is meant for an even "
+                                        "number of nodes, and this cluster has {}.",
+                                        options.node_votes.size()),
+                 .advice = advice};
 }
 
 std::optional<Problem> misfit_of_lms(const Facts& facts) {

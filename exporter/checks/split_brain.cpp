@@ -181,6 +181,10 @@ Rules rules_in_force(const QuorumSection& section, const model::Votes& in_force)
   return rules;
 }
 
+std::uint64_t all_votes(const QuorumSection& section) {
+  return listed_votes(section) + rules_of(section, section.allow_downscale).device_votes;
+}
+
 std::uint64_t votes_to_gain_quorum(const Rules& rules) {
   return rules.wait_for_all ? rules.expected : rules.expected / 2 + 1;
 }

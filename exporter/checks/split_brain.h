@@ -44,6 +44,9 @@ struct Rules {
 // Most options change only at a start, so these may be from an earlier corosync.conf.
 [[nodiscard]] Rules rules_in_force(const QuorumSection& section, const model::Votes& in_force);
 
+// The votes of all listed nodes and of the device.
+[[nodiscard]] std::uint64_t all_votes(const QuorumSection& section);
+
 // The fewest votes with which nodes gain quorum after a start, without the vote of a device.
 [[nodiscard]] std::uint64_t votes_to_gain_quorum(const Rules& rules);
 

@@ -23,6 +23,16 @@ Problem unsafe_until_restart(const Facts& facts, std::string_view option) {
           .advice = {.apply = restart_the_cluster(facts)}};
 }
 
+std::optional<Step> towards_safe_last_man_standing(const QuorumSection& section) {
+  if (!section.last_man_standing) {
+    return std::nullopt;
+  }
+  if (!has_one_vote_each(section.node_votes)) {
+    return steps::give_one_vote_each();
+  }
+  return waits_for_all(section) ? std::nullopt : std::optional{steps::set_wait_for_all()};
+}
+
 }  // namespace
 
 std::optional<Problem> expected_votes_too_low(const Facts& facts) {
@@ -60,7 +70,7 @@ std::optional<Problem> two_node_without_wait_for_all(const Facts& facts) {
       .message = fmt::format("two_node is configured with wait_for_all: 0. A node that restarts "
                              "while it is cut off does not wait for the other, so {}.",
                              both_parts),
-      .advice = advice_on(facts, {with_restart(steps::set_wait_for_all())})};
+      .advice = advice_on(facts, {steps::set_wait_for_all()})};
 }
 
 std::optional<Problem> tie_breaker_unsafe(const Facts& facts) {
@@ -97,8 +107,8 @@ std::optional<Problem> last_man_standing_unsafe(const Facts& facts) {
         .message = fmt::format(
             "last_man_standing works only if each node has one vote, and the {} nodes have {}.",
             facts.nodes, fmt::join(section->node_votes, ", ")),
-        .advice =
-            advice_on(facts, {steps::remove_last_man_standing(), steps::give_one_vote_each()})};
+        .advice = advice_on(facts, {steps::remove_last_man_standing(), steps::give_one_vote_each()},
+                            towards_safe_last_man_standing)};
   }
   if (!is_configured || waits_for_all(*section)) {
     return std::nullopt;
@@ -109,7 +119,8 @@ std::optional<Problem> last_man_standing_unsafe(const Facts& facts) {
                                                      "the last ones still have theirs, so {}",
                                                      both_parts)
                                        : ", which votequorum(5) calls essential"),
-      .advice = advice_on(facts, {with_restart(steps::set_wait_for_all())})};
+      .advice = advice_on(facts, {with_restart(steps::set_wait_for_all())},
+                          towards_safe_last_man_standing)};
 }
 
 }  // namespace corosync_exporter::checks

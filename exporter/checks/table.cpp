@@ -131,7 +131,8 @@ constexpr auto table = std::to_array<Check>({
      .finds = "There are two or more nodes, and the crash of one of them costs the quorum although "
               "all are present. The usual case is two nodes with neither `two_node` nor a quorum "
               "device. This check needs a node list.",
-     .remedy = "Add a node or a quorum device, or give each node the same votes.",
+     .remedy = "Give each node one vote, and expect no more votes than there are. With two nodes, "
+               "also add a node or a quorum device.",
      .source = "votequorum(5)"},
     {.name = "even_votes",
      .severity = Severity::info,

@@ -42,6 +42,22 @@ std::optional<model::Partition> whole_cluster(const Facts& facts) {
   return whole;
 }
 
+std::optional<Step> towards_fault_tolerance(const QuorumSection& section) {
+  if (auto step = towards_a_working_device(section)) {
+    return step;
+  }
+  const std::uint64_t all = all_votes(section);
+  if (section.expected_votes > all) {
+    return steps::remove_expected_votes();
+  }
+  const std::uint64_t left = all - std::ranges::max(section.node_votes);
+  const bool needs_one = starts_with_two_node(section) && section.node_votes.size() == 2;
+  if (left > (needs_one ? 0 : all / 2)) {
+    return std::nullopt;
+  }
+  return has_one_vote_each(section.node_votes) ? steps::add_node() : steps::give_one_vote_each();
+}
+
 }  // namespace
 
 std::optional<Problem> no_fault_tolerance(const Facts& facts) {
@@ -67,8 +83,8 @@ std::optional<Problem> no_fault_tolerance(const Facts& facts) {
   std::vector<Step> remedies{steps::add_node(), steps::add_device()};
   if (whole->expected > all + facts.in_force->qdevice.value_or(0)) {
     remedies = {steps::remove_expected_votes()};
-  } else if (!has_one_vote_each(facts.configured->node_votes) && facts.nodes > 2) {
-    remedies = {steps::give_one_vote_each()};
+  } else if (!has_one_vote_each(facts.configured->node_votes)) {
+    remedies = {facts.nodes > 2 ? steps::give_one_vote_each() : steps::add_node()};
   } else if (facts.configured->has_device) {
     remedies = {steps::add_node()};
   }
@@ -76,7 +92,7 @@ std::optional<Problem> no_fault_tolerance(const Facts& facts) {
       .message = fmt::format("The crash of {} costs the quorum, even if all {} nodes are "
                              "present: {} of {} votes are needed.",
                              who, facts.nodes, whole->expected / 2 + 1, whole->expected),
-      .advice = advice_on(facts, remedies)};
+      .advice = advice_on(facts, remedies, towards_fault_tolerance)};
 }
 
 std::optional<Problem> even_votes(const Facts& facts) {
@@ -99,7 +115,8 @@ std::optional<Problem> even_votes(const Facts& facts) {
           "The cluster has {0} votes. If it splits into {1} and {1}, neither half has quorum.",
           votes, half),
       .advice = advice_on(
-          facts, {steps::add_device(), steps::add_node(), with_restart(steps::set_tie_breaker())})};
+          facts, {steps::add_device(), steps::add_node(), with_restart(steps::set_tie_breaker())},
+          towards_no_disabled_option)};
 }
 
 }  // namespace corosync_exporter::checks

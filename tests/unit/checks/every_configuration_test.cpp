@@ -363,6 +363,7 @@ void do_as_told(File& file, std::string words) {
       {"remove allow_downscale", [](File& to, std::uint32_t) { to.allow_downscale = false; }},
       {"remove auto_tie_breaker", [](File& to, std::uint32_t) { to.auto_tie_breaker = false; }},
       {"remove expected_votes", [](File& to, std::uint32_t) { to.expected_votes = 0; }},
+      {"remove expected_votes_tracking", [](File& to, std::uint32_t) { to.tracking = false; }},
       {"remove last_man_standing", [](File& to, std::uint32_t) { to.last_man_standing = false; }},
       {"remove the device",
        [](File& to, std::uint32_t) { to.algorithm.clear(), to.device_votes.reset(); }},
@@ -388,7 +389,7 @@ void do_as_told(File& file, std::string words) {
 
 auto options_of(const Daemon& daemon) {
   return std::array{*daemon.wait_for_all, daemon.last_man_standing, daemon.auto_tie_breaker,
-                    daemon.allow_downscale};
+                    daemon.allow_downscale, daemon.tracking};
 }
 
 // The cluster after each choice that the advice leaves, and a reload or the restart that it asks
@@ -396,7 +397,7 @@ auto options_of(const Daemon& daemon) {
 // that afterwards, and asks for a restart if a reload leaves other options in force.
 std::vector<Cluster> following(const Cluster& cluster, const std::string& advice) {
   static const std::regex form{
-      R"((?:(?!Test|First)([^.]*)\. ?)?(?:To be safe, also ([^.]*)\. ?)?((?:That|Test|First|Until) .*)?)"};
+      R"((?:(?!Test|First)([^.]*)\. ?)?(?:(?:To be safe, also|Also) ([^.]*)\. ?)?((?:That|Test|First|Until) .*)?)"};
   static const std::regex either{", (or )?"};
   static const std::regex both{",? and "};
   std::smatch found;
@@ -450,6 +451,34 @@ TEST(EveryConfigurationTest, FollowingTheAdviceEndsEachSplitBrain) {
       }
     }
     EXPECT_FALSE(is_unsafe(cluster)) << text_of(first) << "\n  " << text_of(cluster);
+  }
+}
+
+bool survives_each_crash(const Daemon& daemon) {
+  bool survives = true;
+  for (std::size_t i = 0; i < daemon.votes.size(); ++i) {
+    survives = survives && shrunk(daemon, whole(daemon), daemon.all() & ~(1U << i), true).quorate;
+  }
+  return survives;
+}
+
+TEST(EveryConfigurationTest, EachAdviceEndsItsFindingAndKeepsTheQuorum) {
+  for (const Cluster& cluster : clusters()) {
+    for (const Finding& finding : findings_about(cluster)) {
+      for (const Cluster& result : following(cluster, finding.advice)) {
+        const std::string story =
+            text_of(cluster) + "\n  " + finding.advice + "\n  " + text_of(result);
+        for (const Finding& left : findings_about(result)) {
+          // After a mere restart, the same check may have something to say about the file.
+          EXPECT_TRUE(left.check != finding.check ||
+                      (result.file == cluster.file && left.message != finding.message))
+              << story;
+        }
+        EXPECT_TRUE(whole(result.daemon).quorate || !whole(cluster.daemon).quorate) << story;
+        EXPECT_TRUE(finding.check != "no_fault_tolerance" || survives_each_crash(result.daemon))
+            << story;
+      }
+    }
   }
 }
 
