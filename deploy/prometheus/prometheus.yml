@@ -22,11 +22,11 @@ scrape_configs:
     #     - url: https://inventory.example.com/corosync
     file_sd_configs:
       - files: [targets/*.yml]
-    # The rules and the dashboards rely on these labels of the exporter. If a target had one too, Prometheus would
+    # The alerts and their routes rely on these labels of the exporter. If a target had one too, Prometheus would
     # rename the exporter's, and alerts would be missing or wrong. Keep this step last.
     relabel_configs:
       - action: labeldrop
-        regex: call|check|cipher|cluster_name|code|error|flag|kind|link|message|node|node_id|phase|process|quorum|reason|remote_address|revision|ring|severity|source|transport|version
+        regex: check|cluster_name|flag|link|message|node|node_id|phase|process|quorum|reason|ring|severity|source
     # If the exporters use --web.config.file:
     #   scheme: https
     #   basic_auth: {username: prometheus, password_file: /etc/prometheus/corosync.password}

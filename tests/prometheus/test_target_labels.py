@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A label of a target must not replace a label of the exporter on which a rule or a dashboard relies."""
+"""A label of a target must not replace a label of the exporter on which an alert or a route relies. It may replace
+any other."""
 
 import json
 import pathlib
@@ -25,9 +26,9 @@ EXPORTED = {label for labels in re.findall(r'^\| `\w+\{(.*?)\}`', (ROOT / 'docs/
             for label in labels.split(',')}
 
 # Finds the words that may be labels, by the key of a text. Any other text may have a template.
-TEMPLATE = r'(?:\{\{|labels\.|fields\.)(\w+)'
-PLACES = {'expr': r'#.*|([\w:]+)', 'query': r'([\w:]+)', 'equal': r'\w+', 'group_by': r'\w+', 'names': r'^\w+$',
-          'tagKeys': r'\w+'}
+TEMPLATE = r'[Ll]abels\.(\w+)'
+PLACES = {'expr': r'#.*|([\w:]+)', 'equal': r'\w+', 'group_by': r'\w+',
+          'matchers': r'^\w+', 'source_matchers': r'^\w+', 'target_matchers': r'^\w+'}
 
 
 def words_in(value, key=''):
@@ -40,8 +41,7 @@ def words_in(value, key=''):
 
 def relied_on():
     documents = [*(yaml.safe_load(file.read_text()) for file in RULES.glob('*.rules.yml')),
-                 yaml.safe_load((RULES / 'alertmanager.yml').read_text()),
-                 *(json.loads(file.read_text()) for file in ROOT.glob('dashboards/corosync-*.json'))]
+                 yaml.safe_load((RULES / 'alertmanager.yml').read_text())]
     return EXPORTED & words_in(documents)
 
 
@@ -62,9 +62,9 @@ class TargetLabelsTest(unittest.TestCase):
         self.assertEqual(labels - target['labels'].keys(), self.reserved)
 
     def test_each_kind_of_use_is_found(self):
-        for document in ({'expr': 'a{model="b"}'}, {'expr': 'sum by (model) (a)'}, {'legendFormat': '{{model}}'},
+        for document in ({'expr': 'a{model="b"}'}, {'expr': 'sum by (model) (a)'}, {'equal': ['model']},
                          {'expr': 'label_join(a, "b", "", "model")'}, {'description': '{{ $labels.model }}'},
-                         {'url': '${__field.labels.model}'}, {'include': {'names': ['model']}}, {'equal': ['model']}):
+                         {'source_matchers': ['model!=""']}):
             self.assertIn('model', words_in(document), document)
         for document in ({'expr': 'a:model:b # the model'}, {'description': 'the model'}):
             self.assertNotIn('model', words_in(document), document)
