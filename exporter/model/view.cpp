@@ -130,13 +130,14 @@ std::optional<std::uint32_t> View::votes_of(NodeId id) const {
   if (read == nullptr) {
     return std::nullopt;
   }
-  if (const auto voter = read->nodes.find(id); voter != read->nodes.end()) {
-    return voter->second.votes;
-  }
+  const auto voter = read->nodes.find(id);
+  const auto counted =
+      voter != read->nodes.end() ? std::optional{voter->second.votes} : std::nullopt;
   const auto node = state_.nodes.find(id);
-  return known_.configuration && node != state_.nodes.end() && node->second.configured
-             ? std::optional{node->second.configured_votes}
-             : std::nullopt;
+  const bool is_listed =
+      known_.configuration && node != state_.nodes.end() && node->second.configured;
+  // Votequorum keeps the last votes of an absent node, whatever a reload says.
+  return is_listed && (!counted || member(id) == false) ? node->second.configured_votes : counted;
 }
 
 const Qdevice* View::qdevice_of(NodeId id) const {

@@ -190,6 +190,14 @@ class MembershipTest(case.ClusterCase):
                 exporter.wait_for('corosync_node_votes', votes, node_id='2')
                 self.assert_agrees(exporter)
 
+    def test_an_absent_node_has_the_votes_of_the_node_list(self):
+        exporter = self.start_connected_exporter(1)
+        self.lab.stop(3)
+        self.lab.reload(self.lab.conf(votes={3: 0}))
+
+        exporter.wait_for('corosync_node_votes', 0, node_id='3')
+        self.assertEqual([node['votes'] for node in exporter.status()['nodes']], [1, 1, 0])
+
 
 if __name__ == '__main__':
     case.main()
