@@ -113,7 +113,7 @@ std::vector<std::string> arguments_of(int pid) try {
 // service must be as old.
 bool is_file_of_start(const std::string& path, const Search& search) try {
   const auto start = start_of_corosync(search.corosync, search.root);
-  if (!start || !is_unchanged_since(path, *start)) {
+  if (!start || !is_unchanged_since(path, *start, search.root)) {
     return false;
   }
   if (const auto arguments = arguments_of(search.corosync);
@@ -121,12 +121,10 @@ bool is_file_of_start(const std::string& path, const Search& search) try {
     return path == file_among(arguments).value_or(model::usual_corosync_conf);
   }
   const Service service = read_service(search.root);
-  // Nobody replaces it, but it and its parents get new files all the time.
-  const fs::path runtime_units = search.root / "run/systemd/system";
   return path ==
              file_of_service(service.text, search.dialect).value_or(model::usual_corosync_conf) &&
          std::ranges::all_of(service.sources, [&](const fs::path& source) {
-           return is_unchanged_since(source, *start, runtime_units);
+           return is_unchanged_since(source, *start, search.root);
          });
 } catch (const std::runtime_error&) {
   return false;

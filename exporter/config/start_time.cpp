@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <cstdint>
 #include <ctime>
@@ -54,6 +55,18 @@ std::optional<SystemTime> start_of_process(int pid) {
          lag_of_file_times;
 }
 
+// Nobody replaces these directories or their parents. But each package and each new user changes
+// their times, and so does our own installation.
+bool is_directory_of_system(const std::filesystem::path& path, const std::filesystem::path& root) {
+  constexpr std::array directories{"etc/default",        "etc/sysconfig",
+                                   "etc/systemd/system", "run/systemd/system",
+                                   "lib/systemd/system", "usr/lib/systemd/system"};
+  return std::ranges::any_of(directories, [&](const char* name) {
+    const std::filesystem::path whole = root / name;
+    return std::mismatch(path.begin(), path.end(), whole.begin(), whole.end()).first == path.end();
+  });
+}
+
 }  // namespace
 
 // The sandbox of our service hides corosync's process. But systemd makes the link "invocation:…"
@@ -70,7 +83,7 @@ std::optional<SystemTime> start_of_corosync(int pid, const std::filesystem::path
 // Follows the path name by name, as the kernel does. A name that gets another target changes the
 // ctime of both its directory and that target. So one old ctime of the two proves that it has not.
 bool is_unchanged_since(const std::filesystem::path& path, SystemTime time,
-                        const std::filesystem::path& fixed) {
+                        const std::filesystem::path& root) {
   constexpr int most_symbolic_links = 40;
   const auto is_old = [&](const std::filesystem::path& one) {
     const auto status = status_of(one);
@@ -81,13 +94,11 @@ bool is_unchanged_since(const std::filesystem::path& path, SystemTime time,
   for (int links = 0; !names.empty() && links <= most_symbolic_links;) {
     const std::filesystem::path next = reached / names.front();
     names.pop_front();
-    const bool is_fixed =
-        std::mismatch(next.begin(), next.end(), fixed.begin(), fixed.end()).first == next.end();
-    if (!is_fixed && !is_old(reached) && !is_old(next)) {
-      return false;
-    }
     std::error_code is_no_link;
     const std::filesystem::path target = std::filesystem::read_symlink(next, is_no_link);
+    if (!is_old(reached) && !is_old(next) && !(is_no_link && is_directory_of_system(next, root))) {
+      return false;
+    }
     if (is_no_link) {
       reached = next;
     } else {

@@ -17,8 +17,9 @@ namespace corosync_exporter::config {
                                                           const std::filesystem::path& root);
 
 // Whether the path has led to the same content ever since `time`, through the same directories and
-// symbolic links. A new mount does not show. The way to `fixed` is taken as unchanged.
+// symbolic links. A new mount does not show, nor does a replaced directory of the system below
+// `root`, such as /etc.
 [[nodiscard]] bool is_unchanged_since(const std::filesystem::path& path, SystemTime time,
-                                      const std::filesystem::path& fixed = "/");
+                                      const std::filesystem::path& root);
 
 }  // namespace corosync_exporter::config

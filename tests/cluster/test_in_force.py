@@ -15,7 +15,7 @@ import exporter as program
 import health
 import lab
 from exposition import labels
-from maintenance import PORT, MaintenanceCase, address_of
+from maintenance import PORT, SCRIPT, MaintenanceCase, address_of
 from waiting import wait_until
 
 CHECKSUM = 'corosync_config_checksum'
@@ -193,6 +193,20 @@ class FileTest(FileCase):
             self.assertEqual(findings(exporter).keys(), {'single_link'})
             seen.write_text(text + '# an edit\n')
             self.finding(exporter, 'will_not_start')
+
+    def test_granting_access_leaves_the_times_that_show_the_file_of_the_start(self):
+        (self.home / 'id').write_text('#!/bin/sh\necho 4711\n')
+        (self.home / 'id').chmod(0o755)
+        access = ('env', f'PATH={self.home}:{os.environ["PATH"]}', SCRIPT.parent / 'package' / 'corosync-access')
+        self.addCleanup(self.lab.run, 1, *access, 'withdraw')
+        file = self.lab.etc(1) / 'uidgid.d' / 'corosync-exporter'
+        before = self.lab.etc(1).stat().st_ctime_ns
+        file.touch()
+        self.assertIsNotNone(self.lab.run(1, 'corosync', '-t'), 'corosync may read it before it is written')
+        for _ in range(2):
+            self.lab.run(1, *access, 'grant')
+            self.assertEqual(file.read_text(), 'uidgid {\n    uid: 4711\n}\n')
+        self.assertEqual(self.lab.etc(1).stat().st_ctime_ns, before)
 
     def test_a_value_that_a_tool_has_set_is_a_change_even_with_the_file_of_the_start(self):
         self.lab.restart(self.lab.conf())

@@ -91,18 +91,19 @@ class PackageTest(MachineCase):
         self.wait_for_quorate(PATIENCE_SECONDS)
         self.assert_let_in()
 
-    def test_the_sandbox_lets_it_recognise_the_file_of_the_start(self):
+    def test_the_sandbox_lets_it_recognise_the_file_of_the_start_after_an_installation_and_an_upgrade(self):
         """The exporter sees another text than corosync, as if it misread the file."""
-        self.install()
         self.run_in('sh', '-c', 'echo "totem = {}" >/etc/future.conf')
         self.machine.configure(SERVICE, '[Service]\nBindReadOnlyPaths=/etc/future.conf:/etc/corosync/corosync.conf\n')
         self.addCleanup(self.machine.configure, SERVICE, '')
         self.run_in('systemctl', 'restart', 'corosync')
-        self.run_in('systemctl', 'restart', SERVICE)
 
         def status():
             return self.run_in('curl', '--silent', f'http://127.0.0.1:{machine.PORT}/api/v1/status')
-        wait_until(lambda: 'corosync has started with it' in status(), PATIENCE_SECONDS, 'it has no finding')
+        self.run_in('touch', '/etc')  # as the new user does, who exists already if another test has run
+        for package in (self.former, self.package):
+            self.install(package)
+            wait_until(lambda: 'corosync has started with it' in status(), PATIENCE_SECONDS, 'it has no finding')
         self.run_in('sh', '-c', 'echo "# an edit" >>/etc/future.conf')
         wait_until(lambda: 'will_not_start' in status(), PATIENCE_SECONDS, 'it has a finding')
 

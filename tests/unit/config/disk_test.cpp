@@ -110,6 +110,24 @@ TEST_F(OriginTest, OnlyItsOwnChangeCountsForADropInBelowRun) {
   EXPECT_EQ(origin(), Origin::unknown);
 }
 
+TEST_F(OriginTest, AnInstallationChangesNothingButALinkInPlaceOfItsDirectoryDoes) {
+  serve(write("etc/corosync/corosync.conf", "totem {\n}\n"));
+  for (const char* const file : {"etc/default/corosync", "etc/sysconfig/corosync",
+                                 "usr/lib/systemd/system/corosync.service", "spare/corosync"}) {
+    write(file, "");
+  }
+  start();
+  for (const std::string busy :
+       {".", "etc", "etc/default", "etc/sysconfig", "etc/systemd", "etc/systemd/system",
+        "usr/lib/systemd", "usr/lib/systemd/system"}) {
+    write(busy + "/new", "");
+  }
+  EXPECT_EQ(origin(), Origin::same_file);
+  std::filesystem::remove_all(root / "etc/default");
+  std::filesystem::create_directory_symlink("../spare", root / "etc/default");
+  EXPECT_EQ(origin(), Origin::unknown);
+}
+
 TEST_F(OriginTest, AnotherOldFileIsNotThatOfTheStart) {
   start();
   EXPECT_EQ(origin(other), Origin::unknown);
