@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <utility>
@@ -187,7 +188,8 @@ Precautions precautions(const Facts& facts, const Step& choice, Goal goal) {
     all.needs_restart = all.needs_restart || step->needs_restart;
     all.is_for_the_goal = all.is_for_the_goal || for_the_goal;
   }
-  all.needs_restart = all.needs_restart || needs_restart(facts, changed);
+  all.needs_restart =
+      all.needs_restart || needs_restart(facts, changed) || reload_costs_quorum(facts, changed);
   return all;
 }
 
@@ -235,6 +237,18 @@ std::vector<Step> remedies_for(model::Refusal refusal, const QuorumSection& sect
   }
   return {{"add this node to the node list",
            [](QuorumSection& changed) { changed.lists_this_node = true; }}};
+}
+
+bool reload_costs_quorum(const Facts& facts, const QuorumSection& changed) {
+  if (facts.configured == nullptr || facts.in_force == nullptr ||
+      changed.node_votes.size() < facts.configured->node_votes.size()) {
+    return false;
+  }
+  std::uint64_t left = 0;  // a new node is no member yet
+  for (std::size_t i = 0; i < facts.configured->node_votes.size(); ++i) {
+    left += changed.node_votes[i];
+  }
+  return left < std::min<std::uint64_t>(listed_votes(*facts.configured), facts.in_force->required);
 }
 
 // The conditions of qdevice_net_algo_ffsplit_init in corosync-qdevice.

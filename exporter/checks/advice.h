@@ -45,6 +45,10 @@ namespace steps {
 
 [[nodiscard]] std::vector<Step> remedies_for(model::Refusal refusal, const QuorumSection& section);
 
+// A reload lowers a node's votes before it lowers the expected ones. Whether the nodes may have too
+// few in between.
+[[nodiscard]] bool reload_costs_quorum(const Facts& facts, const QuorumSection& changed);
+
 // Gives the next step that a section needs, or none once the goal is reached.
 using Goal = std::optional<Step> (*)(const QuorumSection&);
 

@@ -34,7 +34,8 @@ Advice advice_on_changes(const Facts& facts, const model::NextStart& next) {
     return advice_on_name(next);
   }
   const bool needs_restart =
-      std::ranges::any_of(next.changes, &model::SettingChange::needs_restart);
+      std::ranges::any_of(next.changes, &model::SettingChange::needs_restart) ||
+      (facts.on_disk != nullptr && reload_costs_quorum(facts, *facts.on_disk));
   return {.apply = "Undo the change and reload, or apply it. " +
                    (needs_restart ? apply_by_restart(facts) : apply_by_reload(facts))};
 }

@@ -132,7 +132,8 @@ constexpr auto table = std::to_array<Check>({
               "all are present. The usual case is two nodes with neither `two_node` nor a quorum "
               "device. This check needs a node list.",
      .remedy = "Give each node one vote, and expect no more votes than there are. With two nodes, "
-               "also add a node or a quorum device.",
+               "also add a node or a quorum device. A reload that takes half of the votes away "
+               "costs the quorum for a moment, so the advice is then a restart.",
      .source = "votequorum(5)"},
     {.name = "even_votes",
      .severity = Severity::info,

@@ -62,10 +62,12 @@ class TwoNodeAndTieBreaker(SplitCase):
 
     def test_the_findings_describe_what_is_in_force_and_their_advice_is_safe(self):
         self.assertEqual(self.lab.status(2).flags, self.IN_FORCE)
-        self.assertEqual(self.warnings(['option_disabled']), [f'{self.SAID} Remove two_node.'])
+        self.assertEqual(self.warnings(['option_disabled']),
+                         [f'{self.SAID} Remove two_node. Also remove auto_tie_breaker.'])
         self.lab.cut(1)
         self.assertEqual(self.quorum_of_both_sides(), [False, True])
-        (self.lab.etc(1) / 'corosync.conf').write_text(self.lab.conf().replace('    two_node: 1\n', ''))
+        (self.lab.etc(1) / 'corosync.conf').write_text(
+            self.lab.conf().replace('    two_node: 1\n', '').replace('    auto_tie_breaker: 1\n', ''))
         self.restart_first_node()
         self.assertEqual(self.quorum_of_both_sides(), [False, True])
 

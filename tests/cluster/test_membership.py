@@ -194,6 +194,7 @@ class MembershipTest(case.ClusterCase):
         exporter = self.start_connected_exporter(1)
         self.lab.stop(3)
         self.lab.reload(self.lab.conf(votes={3: 0}))
+        self.addCleanup(self.lab.reload, self.lab.conf())  # before node 3 returns
 
         exporter.wait_for('corosync_node_votes', 0, node_id='3')
         self.assertEqual([node['votes'] for node in exporter.status()['nodes']], [1, 1, 0])
