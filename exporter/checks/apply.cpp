@@ -8,14 +8,30 @@
 namespace corosync_exporter::checks {
 namespace {
 
+std::string shell_word(const std::string& text) {
+  if (text.find_first_of(" \t\n!\"#$&'()*;<>?[\\`{|") == std::string::npos) {
+    return text;
+  }
+  std::string word = "'";
+  for (const char character : text) {
+    word += character == '\'' ? std::string{"'\\''"} : std::string{character};
+  }
+  return word + "'";
+}
+
+std::string test_command(const model::NextStart* next) {
+  if (next == nullptr || next->file.empty() || next->file == model::usual_corosync_conf) {
+    return "corosync -t";
+  }
+  const std::string file = shell_word(next->file);
+  return next->is_corosync_2 ? "COROSYNC_MAIN_CONFIG_FILE=" + file + " corosync -t"
+                             : "corosync -t -c " + file;
+}
+
 std::string test_and_restart(const Facts& facts, std::string_view what) {
-  const model::NextStart* const next = facts.view.next_start();
-  const bool is_elsewhere =
-      next != nullptr && !next->file.empty() && next->file != model::usual_corosync_conf;
   return fmt::format(
-      "Test the file with corosync -t{}, as root on every node. Only if it passes on all of them, "
-      "restart {}.",
-      is_elsewhere ? " -c " + next->file : "", what);
+      "Test the file with {}, as root on every node. Only if it passes on all of them, restart {}.",
+      test_command(facts.view.next_start()), what);
 }
 
 }  // namespace

@@ -98,8 +98,8 @@ Service read_service(const fs::path& root) {
 }
 
 // Empty in the sandbox of our service, which hides other processes.
-std::vector<std::string> arguments_of(int pid) try {
-  std::istringstream line{content_of("/proc/" + std::to_string(pid) + "/cmdline").value_or("")};
+std::vector<std::string> list_of_process(int pid, const std::string& name) try {
+  std::istringstream line{content_of("/proc/" + std::to_string(pid) + "/" + name).value_or("")};
   std::vector<std::string> arguments;
   for (std::string argument; std::getline(line, argument, '\0');) {
     arguments.push_back(argument);
@@ -109,6 +109,20 @@ std::vector<std::string> arguments_of(int pid) try {
   return {};
 }
 
+// Only root sees the environment.
+std::optional<std::string> file_of_process(const Search& search) {
+  if (search.dialect == Dialect::v3) {
+    return file_among(list_of_process(search.corosync, "cmdline"));
+  }
+  const std::string name = "COROSYNC_MAIN_CONFIG_FILE=";
+  for (const std::string& variable : list_of_process(search.corosync, "environ")) {
+    if (variable.starts_with(name)) {
+      return variable.substr(name.size());
+    }
+  }
+  return std::nullopt;
+}
+
 // The path must be that of the running corosync, too. If only its service tells which that is, the
 // service must be as old.
 bool is_file_of_start(const std::string& path, const Search& search) try {
@@ -116,7 +130,7 @@ bool is_file_of_start(const std::string& path, const Search& search) try {
   if (!start || !is_unchanged_since(path, *start, search.root)) {
     return false;
   }
-  if (const auto arguments = arguments_of(search.corosync);
+  if (const auto arguments = list_of_process(search.corosync, "cmdline");
       !arguments.empty() && search.dialect == Dialect::v3) {
     return path == file_among(arguments).value_or(model::usual_corosync_conf);
   }
@@ -141,7 +155,7 @@ std::string path_of(const Search& search) {
     throw std::runtime_error{std::string{"a file of corosync's service cannot be read: "} +
                              error.what() + "; set --corosync.config-file"};
   }
-  path = path ? path : file_among(arguments_of(search.corosync));  // started by hand
+  path = path ? path : file_of_process(search);  // started by hand
   if (path && !search.path &&
       (!path->starts_with('/') || path->find_first_of("$%") != std::string::npos)) {
     throw std::runtime_error{

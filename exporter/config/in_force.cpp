@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "config/defaults.h"
+#include "config/key_values.h"
 #include "model/qnetd_host.h"
 
 namespace corosync_exporter::config {
@@ -66,6 +67,9 @@ constexpr auto refused_by_reloads =
 // The settings that a reload writes into cmap, and whose value in force nothing shows.
 constexpr auto unobservable = std::to_array<string_view>(
     {"link_mode", "ttl", "last_man_standing_window", "expected_votes_tracking"});
+// The same, but `corrected` can often observe them.
+constexpr auto observable = std::to_array<string_view>(
+    {"mcastport", "mcastaddr", "broadcast", "bindnetaddr", "auto_tie_breaker_node"});
 
 template <class Names>
 bool has_name(string_view key, const Names& names) {
@@ -75,6 +79,19 @@ bool has_name(string_view key, const Names& names) {
 // Before 3.1, corosync treats the settings of encryption like those of refused_by_reloads.
 bool is_refused_by_reloads(const InForce& state, string_view key) {
   return has_name(key, refused_by_reloads) || (!state.reloads_crypto && has_name(key, of_crypto));
+}
+
+// A default is in no doubt: that would be true of each line that a file lacks. Encryption is the
+// exception, because corosync 2 turns it on when a line is removed.
+bool is_in_doubt(const InForce& state, const std::string& key) {
+  const bool is_lost = is_refused_by_reloads(state, key) && !state.loaded.contains(key) &&
+                       !key.starts_with("runtime.");
+  if (!is_lost && !has_name(key, unobservable) && !has_name(key, observable)) {
+    return false;
+  }
+  Keys without = state.keys;
+  without.erase(key);
+  return has_name(key, of_crypto) || !has_same_effect(state, without, key);
 }
 
 std::string transport_of(const InForce& state) {
@@ -154,7 +171,13 @@ void correct_group(InForce& state, const std::string& prefix,
                                  : may_be_group(state.keys, prefix + "mcastaddr", group.address);
     return has_address && std::to_string(group.port) == value("mcastport");
   };
-  if (groups.empty() || std::ranges::any_of(groups, is_configured)) {
+  if (groups.empty()) {
+    return;
+  }
+  for (const char* const name : {"broadcast", "mcastaddr", "mcastport"}) {
+    state.unproven.erase(prefix + name);
+  }
+  if (std::ranges::any_of(groups, is_configured)) {
     return;
   }
   if (groups.size() == 1) {
@@ -178,6 +201,7 @@ void correct_port(InForce& state, int link, const std::string& address,
   // added.
   if (transport_of(state) == "knet" && addresses_on(state.loaded, link) == 1) {
     set(state, key, loaded.value_or(""));
+    state.unproven.erase(key);
     return;
   }
   std::set<std::optional<std::string>> ports;
@@ -189,14 +213,45 @@ void correct_port(InForce& state, int link, const std::string& address,
   if (ports.empty() || text_in(state.keys, prefix + "knet_transport") == "sctp") {
     return;
   }
-  for (const auto& port : {value_of(state.keys, key, state.dialect), loaded,
-                           default_of(state.keys, key, state.dialect)}) {
+  const auto usual = default_of(state.keys, key, state.dialect);
+  for (const auto& port : {value_of(state.keys, key, state.dialect), loaded, usual}) {
     if (ports.contains(port)) {
       set(state, key, *port);
+      if (port == usual || !ports.contains(usual)) {
+        state.unproven.erase(key);
+      }
       return;
     }
   }
   set_unknown(state, key);
+}
+
+// Without a node list, corosync binds its port to the own address that fits bindnetaddr.
+void prove_networks(InForce& state, const Observed& observed) {
+  for (const auto& [link, address] : observed.in_network) {
+    const std::string prefix = link_prefix(link);
+    for (const auto& socket : observed.bound.value_or(std::vector<kernel::UdpSocket>{})) {
+      if (model::is_equal_host(socket.address, address) &&
+          std::to_string(socket.port) ==
+              value_of(state.keys, prefix + "mcastport", state.dialect)) {
+        state.unproven.erase(prefix + "bindnetaddr");
+        state.unproven.erase(prefix + "mcastport");
+      }
+    }
+  }
+}
+
+// The detail of an option that is off needs no proof.
+void prove_options(InForce& state, const Observed& observed) {
+  const std::string node = "quorum.auto_tie_breaker_node";
+  if (value_of(state.keys, "quorum.auto_tie_breaker", state.dialect) == "0" ||
+      (observed.tie_breaker == model::TieBreaker::Kind::highest &&
+       text_in(state.keys, node) == "highest")) {
+    state.unproven.erase(node);
+  }
+  if (value_of(state.keys, "quorum.last_man_standing", state.dialect) == "0") {
+    state.unproven.erase("quorum.last_man_standing_window");
+  }
 }
 
 // Whether a node has more than one vote. Votequorum turns last_man_standing off when it meets such
@@ -251,7 +306,13 @@ bool is_reloadable(const InForce& state, const Keys& next, string_view key) {
 bool needs_restart(const InForce& state, const Keys& next, string_view key) {
   const bool is_known = default_of(next, key, state.dialect) || link_of(key) ||
                         has_name(key, refused_by_reloads) || has_name(key, of_crypto);
-  return is_known && !is_reloadable(state, next, key);
+  // If corosync has started without this line, each reload gives it the value of two_node.
+  const auto is_default = [&](const Keys& keys) {
+    return value_of(keys, key, state.dialect) == default_of(keys, key, state.dialect);
+  };
+  const bool may_follow =
+      key == "quorum.wait_for_all" && is_default(state.keys) && is_default(next);
+  return is_known && !may_follow && !is_reloadable(state, next, key);
 }
 
 bool is_settable(string_view key) {
@@ -290,6 +351,9 @@ InForce after_loading(InForce state, const Keys& loaded) {
         state.unknown.insert(key);
       }
     }
+    if (!state.has_seen_start) {
+      state.unproven = keys_in_doubt(state);
+    }
     return state;
   }
   InForce next = state;
@@ -299,6 +363,7 @@ InForce after_loading(InForce state, const Keys& loaded) {
   for (const auto& [key, value] : all) {
     if (is_reloadable(state, loaded, key)) {
       next.unknown.erase(key);
+      next.unproven.erase(key);
     } else if (!has_same_effect(state, loaded, key) || key == "totem.secauth") {
       next.keys.erase(key);
       if (const auto kept = text_in(state.keys, key)) {
@@ -329,6 +394,8 @@ InForce corrected(InForce state, const Observed& observed) {
   if (observed.votes) {
     correct_flags(state, *observed.votes, observed.is_tie_breaker_due);
   }
+  prove_networks(state, observed);
+  prove_options(state, observed);
   return state;
 }
 
@@ -341,8 +408,12 @@ InForce with_lines_put_back(InForce state, const Keys& file) {
   }
   for (const auto& [key, value] : file) {
     if (is_refused_by_reloads(state, key) && key.starts_with("totem.") &&
-        key != "totem.transport" && text_in(*state.first_file, key) == value) {
+        key != "totem.transport" && text_in(*state.first_file, key) == value &&
+        !state.keys.contains(key)) {
       state.keys.emplace(key, key == "totem.ip_dscp" ? std::to_string(dscp_of(value)) : value);
+      if (is_in_doubt(state, key)) {
+        state.unproven.insert(key);
+      }
     }
   }
   return state;
@@ -359,6 +430,30 @@ InForce without_memory(const InForce& state) {
 bool awaits_observation(const InForce& state) {
   return !std::ranges::all_of(state.unknown,
                               [](string_view key) { return has_name(key, unobservable); });
+}
+
+std::set<std::string> keys_in_doubt(const InForce& state) {
+  Keys keys = state.keys;
+  const Keys crypto{{"totem.secauth", ""}, {"totem.crypto_cipher", ""}, {"totem.crypto_hash", ""}};
+  const auto is_written = [&](const auto& one) { return state.keys.contains(one.first); };
+  if (state.has_seen_start) {  // the memory also knows which lines were not there
+    keys.insert(crypto.begin(), crypto.end());
+  } else if (state.dialect == Dialect::v2 && std::ranges::none_of(crypto, is_written)) {
+    keys.emplace("totem.secauth", "");
+  }
+  std::set<std::string> in_doubt;
+  for (const auto& [key, value] : keys) {
+    if (is_in_doubt(state, key)) {
+      in_doubt.insert(key);
+    }
+  }
+  return in_doubt;
+}
+
+std::optional<model::Crypto> crypto_of(const InForce& state) {
+  const bool is_guessed =
+      std::ranges::any_of(state.unproven, [](string_view key) { return has_name(key, of_crypto); });
+  return is_guessed ? std::nullopt : crypto_in(state.keys, state.dialect, !state.has_seen_start);
 }
 
 Keys last_file(const InForce& state) {

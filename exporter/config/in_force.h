@@ -5,6 +5,9 @@
 // So `after_loading` remembers the values from before a reload, and `corrected` overrules them with
 // what can be observed. A corrected state is never remembered, so no observation outlasts the next.
 //
+// Where neither helps, `keys` has a guess, and `unproven` names it. A guess may keep a warning
+// away. But it is never a claim of encryption, and may-stop gives a note for it.
+//
 // Pure. Threads: a plain value, for one run of corosync.
 #pragma once
 
@@ -29,6 +32,7 @@ struct InForce {
   bool was_reloaded = false;
   // Keys that have a value from an unseen reload or none at all, and cannot be observed.
   std::set<std::string> unknown{};
+  std::set<std::string> unproven{};  // keys whose values are guesses
   // For with_lines_put_back:
   bool may_have_lost_lines = false;  // two reloads or more came before the first keys
   std::optional<Keys> first_file{};  // the first corosync.conf that the exporter has seen
@@ -40,7 +44,10 @@ struct Observed {
   std::optional<bool> is_knet{};
   std::optional<std::vector<kernel::UdpSocket>> bound{};
   std::map<model::LinkNumber, std::string> own_addresses{};
+  std::multimap<int, std::string>
+      in_network{};  // by link: the own addresses that fit its bindnetaddr
   std::optional<model::Votes> votes{};
+  model::TieBreaker::Kind tie_breaker = model::TieBreaker::Kind::unknown;
   bool is_tie_breaker_due = false;  // a start with the loaded options would turn it on
 };
 
@@ -55,6 +62,11 @@ struct Observed {
 [[nodiscard]] InForce without_memory(const InForce& state);
 // Whether a later observation may tell what is unknown.
 [[nodiscard]] bool awaits_observation(const InForce& state);
+
+// The keys for which cmap does not show, after a reload, that their values are in force.
+[[nodiscard]] std::set<std::string> keys_in_doubt(const InForce& state);
+// Empty if it is unknown or a guess.
+[[nodiscard]] std::optional<model::Crypto> crypto_of(const InForce& state);
 
 // The keys of the file that corosync has last loaded, as far as cmap shows them.
 [[nodiscard]] Keys last_file(const InForce& state);

@@ -2,8 +2,12 @@
 #include "config/next_start.h"
 
 #include <algorithm>
+#include <set>
+#include <string>
 #include <utility>
 
+#include "base/utf8.h"
+#include "config/defaults.h"
 #include "config/key_values.h"
 #include "config/validation.h"
 #include "model/node_list.h"
@@ -29,6 +33,26 @@ Changes changes_since_start(const InForce& in_force, const Nodes& nodes, const F
   return std::ranges::all_of(all, is_real) ? all : observed;
 }
 
+// Without the file, it is also a guess that the file still has a line that cmap has lost.
+void list_lines_in_doubt(const InForce& in_force, const File& file, model::NextStart& next) {
+  std::set<std::string> keys = keys_in_doubt(in_force);
+  keys.insert(in_force.unproven.begin(), in_force.unproven.end());
+  for (const std::string& key : keys) {
+    const auto value = value_of(in_force.keys, key, in_force.dialect);
+    if (!value || std::ranges::count(next.changes, key, &model::SettingChange::setting) > 0) {
+      continue;
+    }
+    const std::string line = valid_utf8(is_secret(key) ? key : key + ": " + *value);
+    const bool may_be_removed =
+        !next.not_compared.empty() && in_force.keys.contains(key) && !in_force.loaded.contains(key);
+    if (file.origin == Origin::unknown && (in_force.unproven.contains(key) || may_be_removed)) {
+      next.unproven_lines.push_back(line);
+    } else if (!is_secret(key)) {
+      next.proven_lines.push_back(line);
+    }
+  }
+}
+
 void describe(const InForce& in_force, const File& file, model::NextStart& next) {
   const Keys& keys = file.parsed.keys;
   next.is_parsed = true;
@@ -44,8 +68,10 @@ void describe(const InForce& in_force, const File& file, model::NextStart& next)
 }  // namespace
 
 model::NextStart next_start_of(const File& file, const InForce* in_force, const Nodes& nodes) {
-  model::NextStart next{
-      .file = file.path, .not_compared = file.unreadable, .is_pending = file.is_pending};
+  model::NextStart next{.file = file.path,
+                        .not_compared = file.unreadable,
+                        .is_pending = file.is_pending,
+                        .is_corosync_2 = file.dialect == Dialect::v2};
   if (file.is_pending) {
     next.not_compared = "the disk or a name server has not answered yet";
     return next;
@@ -78,11 +104,14 @@ model::NextStart next_start_of(const File& file, const InForce* in_force, const 
   if (!next.not_compared.empty()) {
     next.changes = compare(*in_force, nodes,
                            with_keys(file, is_in_force ? in_force->keys : last_file(*in_force)));
-    return next;
+  } else {
+    next.changes =
+        is_in_force ? changes_since_start(*in_force, nodes, file) : compare(*in_force, nodes, file);
+    describe(*in_force, file, next);
   }
-  next.changes =
-      is_in_force ? changes_since_start(*in_force, nodes, file) : compare(*in_force, nodes, file);
-  describe(*in_force, file, next);
+  if (in_force->was_reloaded) {
+    list_lines_in_doubt(*in_force, file, next);
+  }
   return next;
 }
 

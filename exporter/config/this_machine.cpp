@@ -5,12 +5,16 @@
 #include "config/this_machine.h"
 
 #include <arpa/inet.h>
+#include <ifaddrs.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <sys/utsname.h>
 
+#include <array>
 #include <cerrno>
 #include <cstring>
+#include <fstream>
+#include <memory>
 
 #include "base/descriptor.h"
 #include "model/qnetd_host.h"
@@ -47,6 +51,12 @@ std::optional<bool> is_local(int family, const Address& address) {
   return has_address(probe, address);
 }
 
+in_addr_t ipv4_of(const sockaddr* address) {
+  sockaddr_in copy{};
+  std::memcpy(&copy, address, sizeof copy);
+  return copy.sin_addr.s_addr;
+}
+
 }  // namespace
 
 std::optional<bool> is_this_machine(const std::string& host) {
@@ -61,6 +71,47 @@ std::optional<bool> is_this_machine(const std::string& host) {
   utsname machine{};
   return model::is_equal_host(host, "localhost") ||
          (uname(&machine) == 0 && model::is_equal_host(host, &machine.nodename[0]));
+}
+
+// totemip_iface_check in exec/totemip.c.
+std::vector<std::string> own_addresses_in(const std::string& network) {
+  in_addr wanted{};
+  ifaddrs* first = nullptr;
+  if (inet_pton(AF_INET, network.c_str(), &wanted) != 1 || getifaddrs(&first) != 0) {
+    return {network};
+  }
+  const std::unique_ptr<ifaddrs, void (*)(ifaddrs*)> owner{first, freeifaddrs};
+  std::vector<std::string> addresses;
+  for (const ifaddrs* one = first; one != nullptr; one = one->ifa_next) {
+    if (one->ifa_addr == nullptr || one->ifa_netmask == nullptr ||
+        one->ifa_addr->sa_family != AF_INET) {
+      continue;
+    }
+    const in_addr own{ipv4_of(one->ifa_addr)};
+    if (own.s_addr == wanted.s_addr) {
+      return {network};
+    }
+    if (((own.s_addr ^ wanted.s_addr) & ipv4_of(one->ifa_netmask)) == 0) {
+      std::array<char, INET_ADDRSTRLEN> text{};
+      addresses.emplace_back(inet_ntop(AF_INET, &own, text.data(), text.size()));
+    }
+  }
+  return addresses;
+}
+
+std::vector<std::string> host_names() {
+  std::vector<std::string> names;
+  if (utsname machine{}; uname(&machine) == 0) {
+    names.emplace_back(&machine.nodename[0]);
+  }
+  std::ifstream file{"/etc/hostname"};
+  for (std::string line; std::getline(file >> std::ws, line);) {
+    if (!line.starts_with('#')) {
+      names.push_back(line.substr(0, line.find_first_of(" \t\r")));
+      break;
+    }
+  }
+  return names;
 }
 
 }  // namespace corosync_exporter::config

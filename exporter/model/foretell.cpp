@@ -396,7 +396,8 @@ Foretold foretell(const View& view, const std::vector<std::string>& names, Stop 
   return foretell(std::get<Partition>(partition), *stopping, how);
 }
 
-Concerns concerns_about(const View& view, const std::vector<std::string>& names, SteadyTime now) {
+Concerns concerns_about(const View& view, const std::vector<std::string>& names, SteadyTime now,
+                        const std::vector<std::string>& host_names) {
   constexpr std::chrono::minutes young{1};
   Concerns concerns;
   if (!view.is_up()) {
@@ -418,6 +419,7 @@ Concerns concerns_about(const View& view, const std::vector<std::string>& names,
   if (self && std::ranges::count(*stopping, *self) != 0) {
     concerns.next_start =
         view.next_start() != nullptr ? view.state().present->next_start : std::nullopt;
+    concerns.mistaken_for = mistaken_for(view, host_names);
     concerns.may_reload_have_failed = running != nullptr && running->may_reload_have_failed &&
                                       !(concerns.next_start && concerns.next_start->is_parsed);
   } else if (self && view.clients() != nullptr && !view.clients()->stuck.empty()) {

@@ -21,6 +21,7 @@
 
 #include "model/device_vote.h"
 #include "model/facts.h"
+#include "model/node_list.h"
 #include "model/running_configuration.h"
 #include "model/view.h"
 
@@ -131,16 +132,19 @@ struct Concerns {
   // should have the same file.
   bool is_configuration_unknown = false;
   bool reload_failed = false;
-  bool may_reload_have_failed = false;  // only if this node stops
-  Shared<NextStart> next_start{};       // the same
+  bool may_reload_have_failed = false;       // only if this node stops
+  Shared<NextStart> next_start{};            // the same
+  std::optional<OtherEntry> mistaken_for{};  // the same
   std::optional<Refusal> refusal{};
   std::optional<ListedTwice> listed_twice{};
   std::vector<std::string> outdated{};  // names of stopping nodes with an old totem.config_version
   bool operator==(const Concerns&) const = default;
 };
-// `names` as above. Empty while corosync does not answer.
+// `names` as above; `host_names` are this machine's, if known. Empty while corosync does not
+// answer.
 [[nodiscard]] Concerns concerns_about(const View& view, const std::vector<std::string>& names,
-                                      SteadyTime now);
+                                      SteadyTime now,
+                                      const std::vector<std::string>& host_names = {});
 
 // All of the above, for a clean stop.
 struct Answer {

@@ -33,10 +33,15 @@ struct NextStart {
   std::string file{};          // empty if it is unknown
   std::string not_compared{};  // why not
   bool is_pending = false;     // it will be compared
+  bool is_corosync_2 = false;
   std::optional<FileError> error{};
   std::string unresolved{};  // the first name in its node list that has no address
   // If it was not compared, those between what corosync has loaded and what is in force.
   std::vector<SettingChange> changes{};
+  // Lines such as "totem.link_mode: rr", of which cmap does not show whether they are in force.
+  std::vector<std::string>
+      unproven_lines{};                     // nor does anything else, so a restart may change them
+  std::vector<std::string> proven_lines{};  // but the exporter remembers or observes it
   // If the file could be parsed; `quorum` only if it has a provider, and corosync has not started
   // with it:
   bool is_parsed = false;

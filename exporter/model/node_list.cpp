@@ -23,6 +23,42 @@ bool has_name_of(const ListedNode& node, const ListedNode& other) {
          });
 }
 
+// The order of find_local_node: the whole host name, ever shorter parts of it, and then the
+// entries' names without their domains.
+const ListedNode* entry_for(const std::vector<ListedNode>& nodes, std::string_view host) {
+  for (bool cuts_domains = false; !host.empty();) {
+    const auto fits = [&](std::string_view name) {
+      return host == (cuts_domains ? name.substr(0, name.find('.')) : name);
+    };
+    for (const ListedNode& node : nodes) {
+      if (fits(node.name) || std::ranges::any_of(node.links, [&](const ListedLink& link) {
+            return link.number == 0 && fits(link.configured);
+          })) {
+        return &node;
+      }
+    }
+    if (cuts_domains) {
+      break;
+    }
+    cuts_domains = host.find('.') == std::string_view::npos;
+    host = host.substr(0, host.rfind('.'));
+  }
+  return nullptr;
+}
+
+// Corosync makes an id from the address if the entry has none.
+std::optional<NodeId> id_of_entry(const View& view, const ListedNode& entry) {
+  if (entry.id || entry.links.empty()) {
+    return entry.id;
+  }
+  for (const auto& [id, node] : view.state().nodes) {
+    if (std::ranges::count(node.addresses, entry.links.front().configured) > 0) {
+      return id;
+    }
+  }
+  return std::nullopt;
+}
+
 std::optional<ListedTwice> shared_by(const ListedNode& first, const ListedNode& second) {
   if (first.id && first.id == second.id) {
     return ListedTwice{.kind = Kind::id, .value = to_string(*first.id)};
@@ -125,6 +161,24 @@ std::string reason_of(const ListedTwice& twice) {
     reason += " (ids " + to_string(twice.ids->first) + " and " + to_string(twice.ids->second) + ")";
   }
   return reason;
+}
+
+// Corosync 2 looks only at the addresses.
+std::optional<OtherEntry> mistaken_for(const View& view,
+                                       const std::vector<std::string>& host_names) {
+  const NextStart* const next = view.next_start();
+  const RunningConfiguration* const running = view.running_configuration();
+  if (next == nullptr || next->is_corosync_2 || running == nullptr || !view.local_node()) {
+    return std::nullopt;
+  }
+  for (const std::string& name : host_names) {
+    const ListedNode* const entry = entry_for(next->is_parsed ? next->nodes : running->nodes, name);
+    const auto id = entry != nullptr ? id_of_entry(view, *entry) : std::nullopt;
+    if (id && id != view.local_node()) {
+      return OtherEntry{.host_name = name, .id = *id};
+    }
+  }
+  return std::nullopt;
 }
 
 std::optional<LoopbackLink> loopback_link(const View& view) {

@@ -26,6 +26,15 @@ namespace corosync_exporter::model {
 // 4)". It contains text of corosync.conf.
 [[nodiscard]] std::string reason_of(const ListedTwice& twice);
 
+struct OtherEntry {
+  std::string host_name{};
+  NodeId id{};
+  bool operator==(const OtherEntry&) const = default;
+};
+// The entry of another node that corosync would take for its own, by one of this machine's names.
+[[nodiscard]] std::optional<OtherEntry> mistaken_for(const View& view,
+                                                     const std::vector<std::string>& host_names);
+
 struct LoopbackLink {
   std::string node{};  // its name
   LinkNumber link = 0;

@@ -23,6 +23,7 @@
 #include "base/log.h"
 #include "base/snapshot_cell.h"
 #include "base/version.h"
+#include "config/this_machine.h"
 #include "exposition/renderer.h"
 #include "model/foretell.h"
 #include "model/snapshot.h"
@@ -310,7 +311,7 @@ int print_may_stop(const Options& options, const Logger& log) try {
     std::string notes;
     try {
       foretold = foretell(view, names, model::Stop::clean);
-      const model::Concerns concerns = concerns_about(view, names, now);
+      const model::Concerns concerns = concerns_about(view, names, now, config::host_names());
       for (const std::string& note : status::in_words(concerns)) {
         notes += "; note: " + note;
       }

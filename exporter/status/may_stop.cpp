@@ -126,6 +126,16 @@ std::vector<Note> notes_of(const model::Concerns& concerns) {
   if (next && !next->changes.empty()) {
     add("restart_changes", warning + "a restart changes " + changes_of(*next));
   }
+  for (const std::string& line : next ? next->unproven_lines : std::vector<std::string>{}) {
+    add("line_unproven",  // deploy/may-stop knows these words
+        "nothing shows whether corosync runs with \"" + line + "\" both now and after a restart");
+  }
+  if (const auto& other = concerns.mistaken_for) {
+    add("host_name_taken",
+        warning + "corosync would start as node " + to_string(other->id) +
+            ", because that entry of the node list fits this machine's host name " +
+            other->host_name);
+  }
   if (next && next->is_pending) {
     add("file_pending", "corosync.conf is not compared, because " + next->not_compared);
   }

@@ -53,6 +53,9 @@ Json answer_object(const model::Answer& answer, const model::View& view) {
     if (!next->not_compared.empty()) {
       object["not_compared"] = next->not_compared;
     }
+    if (!next->proven_lines.empty()) {
+      object["proven_lines"] = next->proven_lines;
+    }
   }
   const model::Membership* const membership = view.membership();
   const auto& cluster = view.state().info;

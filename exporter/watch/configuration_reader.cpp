@@ -13,6 +13,7 @@
 #include "config/configuration_checksum.h"
 #include "config/defaults.h"
 #include "config/key_values.h"
+#include "config/this_machine.h"
 #include "model/node_list.h"
 #include "watch/corosync2_keys.h"
 
@@ -116,10 +117,20 @@ std::optional<milliseconds> timeout_in(const Keys& keys, std::string_view key) {
 }
 
 // Knet knows the present address of a name; the first join may have been on other links.
-config::Observed observed_with(const Observe& observe, const QuorumOptions& options,
+config::Observed observed_with(const Observe& observe, const Keys& keys,
+                               const QuorumOptions& options, const TieBreaker& tie_breaker,
                                const ListedNode* self) {
   config::Observed observed = observe ? observe() : config::Observed{};
   observed.is_tie_breaker_due = starts_with_tie_breaker(options);
+  observed.tie_breaker = tie_breaker.kind;
+  for (int link = 0; link < config::most_links; ++link) {
+    const auto network = config::text_in(keys, config::link_prefix(link) + "bindnetaddr");
+    if (network && config::addresses_on(keys, link) == 0) {
+      for (const std::string& address : config::own_addresses_in(*network)) {
+        observed.in_network.emplace(link, address);
+      }
+    }
+  }
   for (const ListedLink& link : self != nullptr ? self->links : std::vector<ListedLink>{}) {
     if (config::is_host_name(link.configured)) {
       observed.own_addresses.emplace(link.number, link.resolved);
@@ -283,10 +294,12 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
   if (is_intact || !memory_) {
     memory = after_loading(std::move(memory), loaded);
   }
+  const TieBreaker tie_breaker = tie_breaker_ ? *tie_breaker_ : read_tie_breaker(cmap_, memory);
   config::InForce in_force = memory;
   config::InForce unremembered = memory;
   if (was_reloaded) {
-    const config::Observed observed = observed_with(observe, options, self);
+    const config::Observed observed =
+        observed_with(observe, memory.keys, options, tie_breaker, self);
     unremembered = without_memory(memory);
     unremembered.may_have_lost_lines = can_lose_lines(reloads);
     unremembered.first_file = file_;
@@ -308,7 +321,7 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
   known.settings = {.token_timeout = timeout_in(loaded, "runtime.config.totem.token"),
                     .consensus_timeout = timeout_in(loaded, "runtime.config.totem.consensus"),
                     .version = config::number_in(in_force.keys, "totem.config_version"),
-                    .crypto = config::crypto_in(in_force.keys, dialect, !in_force.has_seen_start),
+                    .crypto = crypto_of(in_force),
                     .last_reload_succeeded = read_last_reload(cmap_),
                     .reloads = reloads};
   RunningConfiguration running{
@@ -326,14 +339,13 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
     }
     running.crypto = known.settings.crypto;
   }
-  known.cluster = {
-      .info = {.cluster_name = value("totem.cluster_name"),
-               .transport = value("totem.transport"),
-               .provider = value("quorum.provider")},
-      .rules = {.tie_breaker = tie_breaker_ ? *tie_breaker_ : read_tie_breaker(cmap_, in_force)},
-      .device = config::device_in(loaded),
-      .nodes = config::configured_nodes(loaded, dialect),
-      .running = std::move(running)};
+  known.cluster = {.info = {.cluster_name = value("totem.cluster_name"),
+                            .transport = value("totem.transport"),
+                            .provider = value("quorum.provider")},
+                   .rules = {.tie_breaker = tie_breaker},
+                   .device = config::device_in(loaded),
+                   .nodes = config::configured_nodes(loaded, dialect),
+                   .running = std::move(running)};
   if (is_intact || memory_) {
     known.settings.checksum = agreed_checksum(in_force, unremembered);
     known.memory = std::move(memory);
@@ -355,7 +367,8 @@ bool ConfigurationReader::sees_more(const Observe& observe) const {
   const RunningConfiguration& running = *known_->cluster.running;
   const auto own = config::own_entry(known_->memory->loaded);
   return running.quorum &&
-         observed_in(*known_->memory, observed_with(observe, *running.quorum,
+         observed_in(*known_->memory, observed_with(observe, known_->memory->keys, *running.quorum,
+                                                    known_->cluster.rules.tie_breaker,
                                                     own ? &running.nodes.at(*own) : nullptr)) !=
              *known_->in_force;
 }

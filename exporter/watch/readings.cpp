@@ -25,8 +25,11 @@ std::size_t least_of(std::size_t links, const Timing& timing) {
 }
 
 // What corosync uses if corosync.conf does not configure encryption: none up to 3.1, and encryption
-// in later versions.
-Crypto default_crypto(bool encrypts) {
+// in later versions. If 3.0 encrypts or signs, cmap has lost the keys that say how.
+std::optional<Crypto> default_crypto(bool encrypts, Generation generation) {
+  if (encrypts && generation == Generation::v3_0) {
+    return std::nullopt;
+  }
   return encrypts ? Crypto{.model = "nss", .cipher = "aes256", .hash = "sha256"}
                   : Crypto{.model = "none", .cipher = "none", .hash = "none"};
 }
@@ -373,7 +376,7 @@ void Readings::read_statistics(When when, SteadyTime until, const Report& report
     }
     if (!totem.settings.crypto && generation_ != Generation::v2 && statistics_) {
       if (const auto encrypts = statistics_->encrypts(now)) {  // a first reading cannot tell
-        unconfigured_crypto_ = default_crypto(*encrypts);
+        unconfigured_crypto_ = default_crypto(*encrypts, generation_);
       }
       totem.settings.crypto = unconfigured_crypto_;
     } else {

@@ -7,6 +7,7 @@ Debian has no corosync 2.4, so CI has these cases as unit tests: tests/unit/coro
 
 import json
 import re
+import subprocess
 import sys
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
@@ -149,6 +150,54 @@ class MayStopTest(MaintenanceCase):
                    case.NOTICE_SECONDS, 'a note names the old version')
         (self.lab.etc(2) / 'corosync.conf').write_text(self.lab.conf(totem={'join': 10}))
         self.assertIn('join timeout', self.wait_for_script(2, ['--strict', '--local'], 3))
+
+
+class ClearTextTest(MaintenanceCase):
+    CLEAR = {'secauth': 'off', 'crypto_cipher': None, 'crypto_hash': None}
+    ENCRYPTED = CLEAR | {'crypto_cipher': 'aes256', 'crypto_hash': 'sha1'}
+    CONF = {'totem': CLEAR}
+
+    def assert_unproven(self, installed):
+        self.assertRegex(self.wait_for_script(1, ['--strict', '--local'], 3, installed),
+                         'as root: .*nothing shows whether corosync runs with "totem.crypto_cipher: aes256"')
+        page = self.exporters[1].fresh_page()
+        self.assertIn('corosync_config_checksum', page.families())
+        self.assertNotIn('corosync_config_crypto_info', page.families())
+        self.assertEqual(findings(page), {'single_link'})
+
+    def test_a_new_cipher_after_two_reloads_is_no_claim_and_no_yes(self):
+        self.lab.restart(self.lab.conf())
+        for _ in range(2):
+            self.lab.reload(self.lab.conf())
+        (self.lab.etc(1) / 'corosync.conf').write_text(self.lab.conf(totem=self.ENCRYPTED))
+        self.start_exporters()
+        installed = self.with_the_program()
+        self.assert_unproven(installed)
+        self.wait_for_script(2, ['--strict', '--local'], 0, installed)
+
+    def test_a_cipher_that_is_put_back_raises_no_warning(self):
+        self.lab.restart(self.lab.conf(totem=self.ENCRYPTED))
+        self.lab.reload(self.lab.conf())
+        self.lab.reload(self.lab.conf(totem=self.ENCRYPTED))
+        self.start_exporters()
+        self.assert_unproven(self.with_the_program())
+
+    def test_the_advised_command_tests_a_file_at_another_path(self):
+        self.lab.restart(self.lab.conf())
+        other = self.home / 'other file.conf'
+        other.write_text(self.lab.conf())
+        self.lab.stop(1)
+        corosync = subprocess.Popen(self.lab.command(1, 'env', f'COROSYNC_MAIN_CONFIG_FILE={other}', 'corosync', '-f'),
+                                    stderr=subprocess.DEVNULL)
+        self.addCleanup(corosync.wait)
+        self.addCleanup(corosync.terminate)
+        exporter = self.start_connected_exporter(1)
+        other.write_text(self.lab.conf(totem=self.ENCRYPTED))
+        command = wait_until(lambda: re.search('file with (.*?file.conf.*?), as root', json.dumps(exporter.status())),
+                             case.READ_SECONDS, 'it advises a test')[1]
+        self.assertIsNotNone(self.lab.run(1, 'sh', '-c', command))
+        other.write_text('totem {\n')
+        self.assertIsNone(self.lab.run(1, 'sh', '-c', command))
 
 
 class WithoutNodeIdsTest(case.ClusterCase):

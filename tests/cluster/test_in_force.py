@@ -11,7 +11,6 @@ import sys
 sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
-import exporter as program
 import health
 import lab
 from exposition import labels
@@ -39,11 +38,6 @@ class FileCase(MaintenanceCase):
 
     def finding(self, exporter, check):
         return wait_until(lambda: findings(exporter).get(check), case.READ_SECONDS, f'there is {check}')
-
-    def with_the_program(self):
-        """A prefix with which the script finds the program."""
-        (self.home / 'corosync-exporter').symlink_to(program.program().resolve())
-        return ('env', f'PATH={self.home}:{os.environ["PATH"]}')
 
     def with_another_port(self):
         number = 'ringnumber' if lab.IS_COROSYNC_2 else 'linknumber'
@@ -225,6 +219,17 @@ class FileTest(FileCase):
         (self.lab.etc(1) / 'corosync.conf').unlink()
         self.assertIn('there is no file /etc/corosync/corosync.conf', self.wait_for_script(1, STRICT, 3))
 
+    def test_strict_names_a_line_that_may_be_new_or_put_back(self):
+        for _ in range(2):
+            self.lab.reload(self.lab.conf())
+        self.write(1, self.lab.conf(totem={'config_version': 1, 'netmtu': 1400}))
+        self.start_exporters()
+        self.wait_for_none(self.exporters[1])
+        self.assertIn('nothing shows whether corosync runs with "totem.netmtu: 1400"',
+                      self.wait_for_script(1, STRICT, 3))
+        self.wait_for_script(1, ['--local'], 0)
+        self.wait_for_script(2, STRICT, 0, self.with_the_program())
+
     def test_a_file_that_only_root_can_read(self):
         file = self.lab.etc(1) / 'corosync.conf'
         self.addCleanup(file.chmod, 0o644)
@@ -333,6 +338,14 @@ class TwoNodesTest(FileCase):
                        'that is the only change')
         self.wait_for_one_checksum(early, late)
 
+    def test_a_reload_applies_wait_for_all_together_with_two_node(self):
+        exporter = self.start_connected_exporter(1)
+        text = self.lab.conf(quorum={'two_node': 1, 'wait_for_all': 1})
+        self.write(1, text)
+        self.assertRegex(self.finding(exporter, 'restart_changes'), 'reload it .* only if this finding stays.* restart')
+        self.lab.reload(text)
+        self.wait_for_none(exporter)
+
     def test_a_line_that_is_put_back_is_no_change_although_cmap_has_lost_it(self):
         lines = {'netmtu': 1400, 'ip_version': 'ipv4', 'cluster_name': 'lab', 'version': 2}
         whole = self.lab.conf(totem=lines)
@@ -415,6 +428,40 @@ if not lab.IS_COROSYNC_2:
             wait_until(lambda: 'single_link' in findings(exporter), case.READ_SECONDS, 'it has read the new list')
             self.assert_agrees(exporter)
             self.wait_for_none(self.start_connected_exporter(2))
+
+    class OnlyAtTheStartTest(FileCase):
+        NODES = 2
+        CONF = {'totem': {'link_mode': 'active'}, 'quorum': {'two_node': 1}}
+
+        def setUp(self):
+            super().setUp()
+            self.lab.restart(self.lab.conf())
+            self.installed = self.with_the_program()
+
+        def test_the_exporter_proves_to_root_only_the_line_that_it_remembers(self):
+            copy = self.home / 'copy.conf'
+            copy.write_text(self.lab.conf())
+            self.start_exporters(f'--corosync.config-file={copy}')
+            for _ in range(2):
+                self.lab.reload(self.lab.conf() + '# an edit\n')
+            self.wait_for_script(1, STRICT, 0, self.installed)
+            self.assertIn('"totem.link_mode: active"',
+                          self.lab.run(1, *self.installed, 'corosync-exporter', '--may-stop'))
+            self.write(1, self.lab.conf(totem={'link_mode': 'active', 'netmtu': 1400}))
+            self.assertRegex(self.wait_for_script(1, STRICT, 3, self.installed),
+                             'as root: [^;]*; note: [^;]*"totem.netmtu: 1400"')
+
+        def test_the_machine_gets_the_host_name_of_another_entry(self):
+            def named(now, at_boot):
+                (self.home / 'hostname').write_text(f'# a comment\n{at_boot}\n')
+                return ('unshare', '--uts', '--mount', '--propagation', 'unchanged', 'sh', '-c',
+                        f'hostname {now} && mount --bind $0 /etc/hostname && exec "$@"', self.home / 'hostname',
+                        *self.installed)
+            self.start_exporters()
+            self.wait_for_script(2, STRICT, 0, named('node2.example', 'other'))
+            for names in (('node1', 'node2'), ('node2', 'node1.example')):
+                self.assertRegex(self.wait_for_script(2, STRICT, 3, named(*names)),
+                                 'would start as node 1, .* host name node1')
 
     class OtherFileTest(FileCase):
         NODES = 1

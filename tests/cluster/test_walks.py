@@ -134,6 +134,9 @@ class WalkTest(case.ClusterCase):
         said = run(self.lab.command(node, 'env', f'PATH={self.home}:{os.environ["PATH"]}', SCRIPT, '--local',
                                     '--exporter', url, url)).stdout
         self.assertNotIn('may not come back', said)
+        hides_cipher = configurations.IS_COROSYNC_2 and 'secauth' not in conf.totem
+        if is_known and not self.admin.has_lost_lines and not hides_cipher:
+            self.assertNotIn('nothing shows', said)
         self.assertTrue(self.tests_of_the_file.exists(), said)
 
     def test_ordinary_work_gives_no_warning(self):

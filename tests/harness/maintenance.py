@@ -2,10 +2,12 @@
 """A cluster with an exporter on each node as the package sets it up, for questions before a stop."""
 
 import json
+import os
 import pathlib
 import subprocess
 
 import case
+from exporter import program
 from prophecy import ANSWERS
 from waiting import run, wait_until
 
@@ -66,6 +68,11 @@ class MaintenanceCase(case.ClusterCase):
 
     def warnings(self, node):
         return {warning['kind'] for warning in self.exporters[node].status()['warnings']}
+
+    def with_the_program(self):
+        """A prefix with which the script finds the program."""
+        (self.home / 'corosync-exporter').symlink_to(program().resolve())
+        return ('env', f'PATH={self.home}:{os.environ["PATH"]}')
 
     def run_script(self, node, arguments, prefix=()):
         return run(self.lab.command(node, *prefix, SCRIPT, *arguments))

@@ -283,8 +283,35 @@ TEST(MayStopTest, EachConcernHasItsCodeAndNamesItsSubject) {
               StartsWith("file_pending: corosync.conf is not compared, because of this"));
   EXPECT_THAT(note({.next_start = NextStart{.error = FileError{.reason = "a typo"}}}),
               AllOf(StartsWith("will_not_start: "), HasSubstr("a typo")));
+  EXPECT_THAT(note({.next_start = NextStart{.unproven_lines = {"totem.netmtu: 1400"}}}),
+              AllOf(StartsWith("line_unproven: "), HasSubstr("totem.netmtu: 1400")));
   EXPECT_THAT(note({.outdated = {"a"}}),
               AllOf(StartsWith("config_outdated: "), HasSubstr("is lower on a than")));
+}
+
+TEST(MayStopTest, AHostNameThatFitsAnotherEntryIsANote) {
+  NextStart next{.is_parsed = true,
+                 .nodes = {{.id = id(2), .name = "db.west.example"},
+                           {.id = id(1), .name = "db.east"},
+                           {.name = "gamma", .links = {{0, "10.0.0.3"}}},
+                           {.id = id(4), .links = {{0, "delta"}, {1, "spare"}}}}};
+  const auto notes = [&](const std::string& host, const std::string& stopping = "node1") {
+    const Story story = Seen{3, 3}.story().then(NextStartRead{next});
+    const SteadyTime now = story.now().steady;
+    return in_words(concerns_about(View{story.state(), now}, {stopping}, now, {"other", host}));
+  };
+  const std::map<std::string, std::string> taken{
+      {"db.west.example", "2"}, {"db", "2"}, {"gamma.example", "3"}, {"delta", "4"}};
+  for (const auto& [host, node] : taken) {
+    EXPECT_THAT(notes(host),
+                ElementsAre(AllOf(HasSubstr("start as node " + node), HasSubstr(host))));
+  }
+  for (const char* const host : {"db.east", "db.east.example", "Gamma", "spare", ""}) {
+    EXPECT_THAT(notes(host), IsEmpty()) << host;
+  }
+  EXPECT_THAT(notes("gamma", "node2"), IsEmpty());
+  next.is_corosync_2 = true;
+  EXPECT_THAT(notes("gamma"), IsEmpty());
 }
 
 TEST(MayStopTest, AnUnknownAnswerNamesWhatIsInDoubt) {

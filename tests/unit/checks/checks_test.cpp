@@ -297,6 +297,29 @@ TEST(ChecksTest, TheTestIsOfTheFileThatCorosyncReads) {
   cluster.file.value().file = "/srv/other.conf";
   EXPECT_THAT(sentences({"restart_changes", cluster}),
               ::testing::HasSubstr("corosync -t -c /srv/other.conf,"));
+  cluster.file.value().is_corosync_2 = true;
+  cluster.file.value().file = "/srv/it's other.conf";
+  EXPECT_THAT(
+      sentences({"restart_changes", cluster}),
+      ::testing::HasSubstr(R"(COROSYNC_MAIN_CONFIG_FILE='/srv/it'\''s other.conf' corosync -t,)"));
+}
+
+TEST(ChecksTest, NoReloadIsAdvisedThatTakesHalfOfTheVotesAway) {
+  for (const std::uint32_t votes : {3U, 5U}) {
+    const Configured cluster =
+        three()
+            .nodes({1, 1, votes})
+            .on_disk({.changes = {{}}, .is_parsed = true, .quorum = three().quorum});
+    for (const char* const check : {"no_fault_tolerance", "restart_changes"}) {
+      const std::string said = sentences({check, cluster});
+      EXPECT_EQ(said.find("needs more than a reload") != std::string::npos, votes == 5) << said;
+    }
+  }
+}
+
+TEST(ChecksTest, AThirdNodeHelpsOnlyWithEqualVotes) {
+  EXPECT_THAT(sentences({"no_fault_tolerance", two().nodes({2, 1})}),
+              ::testing::EndsWith("Add a node. Also give each node one vote."));
 }
 
 TEST(ChecksTest, NothingAdvisesAReloadOrARestartWhileCorosyncWillNotStart) {

@@ -3,9 +3,11 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string>
 
 #include "config/configuration_checksum.h"
+#include "config/this_machine.h"
 
 namespace corosync_exporter::config {
 namespace {
@@ -163,6 +165,15 @@ TEST(ComparisonTest, TheDefaultGroupMayBeOfEitherFamily) {
   EXPECT_EQ(changes(with_group("ff15::1"), next), "totem.interface.0.mcastaddr: ff15::1 > -!;");
 }
 
+TEST(ComparisonTest, AReloadMayApplyWaitForAllOnlyTogetherWithTwoNode) {
+  const Keys both{{"quorum.two_node", "1"}, {"quorum.wait_for_all", "1"}};
+  EXPECT_EQ(changes(started(), both), "quorum.two_node: 0 > 1;quorum.wait_for_all: 0 > 1;");
+  EXPECT_EQ(changes(started(both), {}), "quorum.two_node: 1 > 0;quorum.wait_for_all: 1 > 0;");
+  EXPECT_EQ(changes(started(), {{"quorum.wait_for_all", "1"}}), "quorum.wait_for_all: 0 > 1!;");
+  EXPECT_EQ(changes(started({{"quorum.two_node", "1"}, {"quorum.wait_for_all", "0"}}), both),
+            "quorum.wait_for_all: 0 > 1!;");
+}
+
 TEST(InForceTest, AReloadAppliesOnlyWhatItCan) {
   const Keys next{{"totem.token", "5000"}, {"totem.link_mode", "rr"}, {"totem.cluster_name", ""}};
   EXPECT_EQ(changes(after_loading(started(), with(next)), next),
@@ -260,6 +271,65 @@ TEST(InForceTest, WhatCannotBeObservedIsUnknown) {
   EXPECT_TRUE(
       found_after_a_reload({{"totem.link_mode", "rr"}}, {}).unknown.contains("totem.link_mode"));
   EXPECT_TRUE(found_after_a_reload({{"totem.link_mode", "passive"}}, {}).unknown.empty());
+}
+
+using Names = std::set<std::string>;
+
+TEST(InForceTest, AGuessedCipherIsUnprovenAndNoClaim) {
+  const Keys file = with({{"totem.crypto_cipher", "aes256"}, {"totem.crypto_hash", "sha1"}});
+  for (const char* const secauth : {"off", "on"}) {
+    const InForce late =
+        after_loading({.dialect = Dialect::v2, .may_have_lost_lines = true, .first_file = file},
+                      with({{"totem.secauth", secauth}}));
+    EXPECT_EQ(late.unproven, Names{});
+    const InForce now = with_lines_put_back(late, file);
+    EXPECT_EQ(now.unproven, (Names{"totem.crypto_cipher", "totem.crypto_hash"}));
+    EXPECT_EQ(crypto_of(now), std::nullopt);
+  }
+}
+
+TEST(InForceTest, Corosync2MayHaveLostTheLineThatTurnedEncryptionOff) {
+  EXPECT_EQ(after_loading({.dialect = Dialect::v2}, with({})).unproven, Names{"totem.secauth"});
+  EXPECT_EQ(reloaded(started({}, Dialect::v2), {}).unproven, Names{});
+}
+
+TEST(InForceTest, ALoadedPortIsUnprovenUnlessOnlyItIsBound) {
+  const std::string key = "totem.interface.0.mcastport";
+  EXPECT_EQ(found_after_a_reload({{key, "7"}}, own_ports({7, 123})).unproven, Names{});
+  EXPECT_EQ(found_after_a_reload({{key, "7"}}, own_ports({7, 5405})).unproven, Names{key});
+  EXPECT_EQ(found_after_a_reload({{key, "7"}}, {}).unproven, Names{key});
+  EXPECT_EQ(found_after_a_reload({{key, "5405"}}, {}).unproven, Names{});
+}
+
+TEST(InForceTest, TheSocketsProveTheNetworkAndTheGroup) {
+  const InForce late =
+      after_loading({.dialect = Dialect::v2}, {{"totem.secauth", "on"},
+                                               {"totem.interface.0.bindnetaddr", "10.0.0.0"},
+                                               {"totem.interface.0.mcastaddr", "239.1.2.3"}});
+  EXPECT_EQ(late.unproven.size(), 2U);
+  Observed observed{.bound = {{{"10.0.0.1", 5404}, {"10.0.0.1", 5405}, {"239.1.2.3", 5405, true}}}};
+  EXPECT_EQ(corrected(late, observed).unproven, Names{"totem.interface.0.bindnetaddr"});
+  observed.in_network = {{0, "10.0.0.1"}};
+  EXPECT_EQ(corrected(late, observed).unproven, Names{});
+}
+
+TEST(InForceTest, ANetworkHasTheAddressesThatFitItsMask) {
+  for (const char* const network : {"127.0.0.0", "127.0.0.1"}) {
+    EXPECT_EQ(std::ranges::count(own_addresses_in(network), "127.0.0.1"), 1) << network;
+  }
+  EXPECT_EQ(std::ranges::count(own_addresses_in("126.0.0.0"), "127.0.0.1"), 0);
+  EXPECT_EQ(own_addresses_in("fd00::1"), std::vector<std::string>{"fd00::1"});
+}
+
+TEST(InForceTest, TheDetailOfAnOptionNeedsProofOnlyIfThatIsOn) {
+  const std::string node = "quorum.auto_tie_breaker_node";
+  const std::string window = "quorum.last_man_standing_window";
+  Keys next{{node, "highest"}, {window, "5"}};
+  EXPECT_EQ(found_after_a_reload(next, {}).unproven, Names{});
+  next.insert({{"quorum.auto_tie_breaker", "1"}, {"quorum.last_man_standing", "1"}});
+  EXPECT_EQ(found_after_a_reload(next, {}).unproven, (Names{node, window}));
+  EXPECT_EQ(found_after_a_reload(next, {.tie_breaker = model::TieBreaker::Kind::highest}).unproven,
+            Names{window});
 }
 
 }  // namespace

@@ -8,7 +8,9 @@
 namespace corosync_exporter::config {
 namespace {
 
+using ::testing::ElementsAre;
 using ::testing::HasSubstr;
+using ::testing::IsEmpty;
 
 class NextStartTest : public ::testing::Test {
  protected:
@@ -130,6 +132,34 @@ TEST_F(NextStartTest, WithoutTheFileALostLineThatNoReloadSetsIsNoChange) {
   start(text("cluster_name: lab"));
   reload(text());
   EXPECT_EQ(found({.unreadable = "Permission denied"}), "");
+  EXPECT_THAT(next_start_of({.unreadable = "Permission denied"}, &state, nodes).unproven_lines,
+              ElementsAre("totem.cluster_name: lab"));
+}
+
+TEST_F(NextStartTest, OnlyTheMemoryOrTheFileOfTheStartProvesALineAfterAReload) {
+  const std::string content = text("link_mode: rr");
+  start(content);
+  reload(content);
+  const InForce late = without_memory(state);
+  const model::NextStart guessed = next_start_of(file(content), &late, nodes);
+  EXPECT_THAT(guessed.unproven_lines, ElementsAre("totem.link_mode: rr"));
+  EXPECT_THAT(guessed.proven_lines, IsEmpty());
+  EXPECT_EQ(changes_of(guessed), "");
+  for (const model::NextStart& known :
+       {next_start_of(file(content), &state, nodes),
+        next_start_of(file(content, Origin::same_file), &late, nodes)}) {
+    EXPECT_THAT(known.unproven_lines, IsEmpty());
+    EXPECT_THAT(known.proven_lines, ElementsAre("totem.link_mode: rr"));
+  }
+}
+
+TEST_F(NextStartTest, AnUnprovenSecretIsNamedWithoutItsValue) {
+  const std::string content = text("key: hunter");
+  state = after_loading(
+      {.was_reloaded = true, .may_have_lost_lines = true, .first_file = keys(content)},
+      keys(text()));
+  state = with_lines_put_back(state, keys(content));
+  EXPECT_THAT(next_start_of(file(content), &state, nodes).unproven_lines, ElementsAre("totem.key"));
 }
 
 TEST_F(NextStartTest, AnEmptyEntryTakesAPositionButIsNoNode) {
