@@ -248,7 +248,9 @@ bool reload_costs_quorum(const Facts& facts, const QuorumSection& changed) {
   for (std::size_t i = 0; i < facts.configured->node_votes.size(); ++i) {
     left += changed.node_votes[i];
   }
-  return left < std::min<std::uint64_t>(listed_votes(*facts.configured), facts.in_force->required);
+  const std::uint64_t device = std::min<std::uint64_t>(facts.view.device_cast().value_or(0),
+                                                       all_votes(changed) - listed_votes(changed));
+  return left < listed_votes(*facts.configured) && left + device < facts.in_force->required;
 }
 
 // The conditions of qdevice_net_algo_ffsplit_init in corosync-qdevice.
