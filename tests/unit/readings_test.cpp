@@ -394,6 +394,16 @@ TEST_F(ReadingsTest, EncryptionByDefaultIsDetectedFromTheTraffic) {
   EXPECT_EQ(crypto(5), none) << "a new connection has nothing to compare with yet";
 }
 
+TEST_F(ReadingsTest, TheTrafficProvesNoCipherOfAVersionWhoseDefaultIsNone) {
+  for (const std::uint64_t packets : {5U, 9U}) {
+    fake_corosync::change([&](Cluster& cluster) {
+      cluster.version = fake_corosync::Version::v3_0;
+      cluster.statistics["stats.knet.handle.tx_crypt_packets"] = packets;
+    });
+    EXPECT_EQ(all<TotemRead>(read()).at(0).totem.settings.crypto, std::nullopt);
+  }
+}
+
 // ---- Errors -------------------------------------------------------------------------------------
 
 struct FailureCase {
