@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Whether a host of corosync.conf is the machine on which the exporter runs.
+// The names and addresses of the machine on which the exporter runs.
 //
-// Threads: any. It resolves no name and sends no packet, so it never waits.
+// Threads: any. It resolves no name and sends no packet, and only host_names reads the disk.
 #pragma once
 
 #include <optional>
@@ -18,9 +18,8 @@ namespace corosync_exporter::config {
 // the address itself.
 [[nodiscard]] std::vector<std::string> own_addresses_in(const std::string& network);
 
-// The host name, and the one that /etc/hostname gives the next boot. This one may wait for the
-// disk. A sandbox or a container keeps the names that it was started with, so a service cannot use
-// them.
+// The host name, and the one that /etc/hostname gives the next boot. A sandbox or a container
+// keeps the names with which it was started, so a service cannot use them.
 [[nodiscard]] std::vector<std::string> host_names();
 
 }  // namespace corosync_exporter::config

@@ -39,9 +39,8 @@ struct NextStart {
   // If it was not compared, those between what corosync has loaded and what is in force.
   std::vector<SettingChange> changes{};
   // Lines such as "totem.link_mode: rr", of which cmap does not show whether they are in force.
-  std::vector<std::string>
-      unproven_lines{};                     // nor does anything else, so a restart may change them
-  std::vector<std::string> proven_lines{};  // but the exporter remembers or observes it
+  std::vector<std::string> unproven_lines{};  // nor does anything else
+  std::vector<std::string> proven_lines{};    // but the exporter remembers or observes it
   // If the file could be parsed; `quorum` only if it has a provider, and corosync has not started
   // with it:
   bool is_parsed = false;
