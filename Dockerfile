@@ -1,24 +1,18 @@
-# The exporter for a host that runs corosync. With Docker or podman:
-#
-#   docker build --build-arg VERSION=$(deploy/version) --build-arg REVISION=$(git rev-parse --short HEAD) \
-#     --tag corosync-exporter .
-#   docker run --network host --ipc host --cap-drop all --read-only \
-#     --security-opt no-new-privileges --volume corosync-exporter:/var/lib/corosync-exporter corosync-exporter
-#
-# docs/container.md says how corosync admits its user.
+# The exporter for a host that runs corosync. docs/container.md says how to build and run it.
 ARG BASE=docker.io/library/debian:bookworm-slim
 
 FROM ${BASE} AS build
 WORKDIR /src
-COPY deploy/packages deploy/civetweb deploy/version deploy/
+COPY deploy/packages deploy/civetweb deploy/
 RUN deploy/packages build && deploy/civetweb
 COPY CMakeLists.txt CMakePresets.json ./
 COPY deploy/package deploy/package
 COPY docs/runbook.md docs/checks.md docs/
 COPY exporter exporter
-ARG VERSION=""
+# Without .git, the build cannot tell a release from another commit.
+ARG VERSION
 ARG REVISION=unknown
-RUN cmake --preset release -DCOROSYNC_EXPORTER_VERSION="$VERSION" \
+RUN cmake --preset release -DCOROSYNC_EXPORTER_VERSION="${VERSION:-unknown}" \
        -DCOROSYNC_EXPORTER_REVISION="$REVISION" \
     && cmake --build --preset release --target corosync-exporter \
     && strip build/release/exporter/corosync-exporter
@@ -43,6 +37,9 @@ LABEL org.opencontainers.image.title="corosync-exporter" \
 ENV STATE_DIRECTORY=/var/lib/corosync-exporter
 RUN install -d -m 1777 "$STATE_DIRECTORY"
 VOLUME /var/lib/corosync-exporter
+
+# With this, the exporter says what its container may lack, under any engine.
+ENV container=oci
 
 # A uid without a name. Corosync identifies users by uid, so no user of the host may have it.
 USER 10056:10056

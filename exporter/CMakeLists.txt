@@ -23,6 +23,7 @@ target_link_libraries(base PUBLIC project_options Threads::Threads PRIVATE fmt::
 target_include_directories(base SYSTEM PRIVATE ${UTF8CPP_INCLUDE_DIR})
 
 add_library(system STATIC
+  system/container.cpp
   system/event_loop.cpp
   system/service_manager.cpp
   system/watchdog.cpp)

@@ -55,4 +55,19 @@ namespace corosync_exporter::model {
   return block != blocks.end() ? std::optional{block->reason} : std::nullopt;
 }
 
+// What the exporter may have to share with corosync, for the log and the status. Empty if the
+// failure has another cause. From another network namespace, corosync looks as if it were stopped.
+[[nodiscard]] inline std::string_view isolation_in_words(const Failure& failure) {
+  if (is_not_running(failure)) {
+    return failure.may_be_isolated
+               ? "corosync is stopped, or the container needs the host's network: --network host"
+               : "";
+  }
+  if (why_blocked(failure) != "shm_not_shared") {
+    return "";
+  }
+  return failure.may_be_isolated ? "the container needs the host's /dev/shm: --ipc host"
+                                 : "the exporter cannot see corosync, or has another /dev/shm";
+}
+
 }  // namespace corosync_exporter::model

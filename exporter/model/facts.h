@@ -36,6 +36,8 @@ struct Failure {
   std::string error{};
   std::string detail{};
   int system_error = 0;  // errno, or 0 if it means nothing
+  // The exporter runs in a container, and has not reached corosync from there yet.
+  bool may_be_isolated = false;
   bool operator==(const Failure&) const = default;
 };
 

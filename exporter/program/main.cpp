@@ -36,6 +36,7 @@
 #include "record/directory.h"
 #include "status/may_stop.h"
 #include "status/words.h"
+#include "system/container.h"
 #include "system/event_loop.h"
 #include "system/service_manager.h"
 #include "system/watchdog.h"
@@ -75,7 +76,8 @@ watch::Groups groups(const Options& options) {
           .totem = options.totem,
           .client_queues = options.client_queues,
           .machine = true,
-          .config_file = options.config_file};
+          .config_file = options.config_file,
+          .in_container = is_in_own_container()};
 }
 
 constexpr std::array stop_signals{SIGTERM, SIGINT};

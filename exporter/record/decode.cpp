@@ -153,8 +153,10 @@ Happened read_change(const Fields& line, ChangeKind kind, SystemTime at) {
     change.source = named_in(all_sources, source);
   }
   if (std::string call = line.text("call"); !call.empty()) {
-    change.failure = Failure{
-        .call = std::move(call), .error = line.text("error"), .detail = line.text("detail")};
+    change.failure = Failure{.call = std::move(call),
+                             .error = line.text("error"),
+                             .detail = line.text("detail"),
+                             .may_be_isolated = line.flag("may_be_isolated").value_or(false)};
   }
   if (const auto token_lost = line.flag("token_lost")) {
     change.signs = Signs{.links_down = line.flag("links_down"),

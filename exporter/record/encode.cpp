@@ -90,6 +90,9 @@ void put_facts(Line& line, const Happened& happened) {
     line["call"] = change.failure->call;
     line["error"] = change.failure->error;
     put(line, "detail", change.failure->detail);
+    if (change.failure->may_be_isolated) {
+      line["may_be_isolated"] = true;
+    }
   }
   if (const auto& signs = change.signs) {
     if (signs->links_down) {

@@ -152,6 +152,9 @@ std::string votes_in_words(const Status& status) {
 }
 
 std::string why_not_connected(const Failure& failure) {
+  if (const std::string_view words = isolation_in_words(failure); !words.empty()) {
+    return std::string{words};
+  }
   if (is_not_running(failure)) {
     return "corosync is not running on this node";
   }
@@ -160,14 +163,13 @@ std::string why_not_connected(const Failure& failure) {
     int system_error;  // 0: any
     std::string_view words;
   };
-  static constexpr std::array<Words, 7> known{{
+  static constexpr std::array<Words, 6> known{{
       {"CS_ERR_LIBRARY", EMFILE, "the exporter or corosync has no file descriptors left"},
       {"CS_ERR_TRY_AGAIN", 0, "corosync is not ready yet"},
       {"CS_ERR_ACCESS", 0, "corosync refuses access to the exporter"},
       {"CS_ERR_VERSION", 0, "this corosync is too old for the exporter"},
       {"CS_ERR_NO_SPACE", 0, "/dev/shm is full"},
       {"CS_ERR_NO_MEMORY", 0, "the exporter is out of memory"},
-      {"CS_ERR_NOT_EXIST", 0, "the exporter cannot see corosync, or has another /dev/shm"},
   }};
   for (const Words& one : known) {
     if (one.error == failure.error &&

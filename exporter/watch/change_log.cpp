@@ -6,6 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "model/connect_block.h"
+
 namespace corosync_exporter::watch {
 
 using namespace model;
@@ -75,6 +77,11 @@ void log_connection_failed(const Logger& log, const Failure& failure) {
   if (failure.error == "CS_ERR_ACCESS") {
     log.warn("corosync refuses access",
              {{"call", failure.call}, {"error", failure.error}, {"advice", advice_on_access()}});
+  } else if (const std::string_view advice = isolation_in_words(failure); !advice.empty()) {
+    log.warn("cannot connect to corosync", {{"call", failure.call},
+                                            {"error", failure.error},
+                                            {"reason", failure.detail},
+                                            {"advice", advice}});
   } else {
     log.warn("cannot connect to corosync",
              {{"call", failure.call}, {"error", failure.error}, {"reason", failure.detail}});

@@ -38,6 +38,7 @@ struct Groups {
   bool client_queues = true;
   bool machine = false;  // corosync's sockets and its file, which only a real one has
   std::optional<std::string> config_file{};  // as in config::Search
+  bool in_container = false;                 // apart from corosync
 };
 
 // What to read, according to the callbacks so far.

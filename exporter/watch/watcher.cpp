@@ -27,6 +27,7 @@ Watcher::Watcher(EventLoop& loop, Timing timing, const Groups& groups, const Log
     : loop_{loop},
       timing_{timing},
       config_file_{groups.config_file},
+      in_container_{groups.in_container},
       log_{log},
       chronicle_{timing.stale_after, current_moment(), log, std::move(publish)},
       life_{timing},
@@ -149,7 +150,8 @@ void Watcher::take_report(Collector::Report& report) {
           [this](std::unique_ptr<Subscription>& subscription) {
             connected(std::move(subscription));
           },
-          [this](const Collector::ConnectFailure& failure) {
+          [this](Collector::ConnectFailure& failure) {
+            failure.failure.may_be_isolated = in_container_ && state().connects == 0;
             take(ConnectFailed{.failure = failure.failure}, current_moment());
             retry_after(failure.is_refusal ? End::refused : End::failed);
           },

@@ -85,6 +85,7 @@ class Watcher {
   EventLoop& loop_;
   const Timing timing_;
   const std::optional<std::string> config_file_;
+  const bool in_container_;
   const Logger& log_;
 
   Chronicle chronicle_;

@@ -48,6 +48,10 @@ class ImageTest(clients.Clients, case.ClusterCase):
         self.assertEqual(labels['org.opencontainers.image.title'], 'corosync-exporter')
         self.assertEqual(labels['org.opencontainers.image.revision'], 'tested')
 
+    def test_an_image_without_a_version_claims_none(self):
+        self.start_container()
+        self.assertEqual(self.page().value('corosync_exporter_build_info', version='unknown', revision='tested'), 1)
+
     def test_the_unprivileged_container_shows_the_cluster_once_it_has_access(self):
         self.start_container()
         wait_until(lambda: self.page().total('corosync_exporter_connect_errors_total'), 10,

@@ -118,7 +118,8 @@ void PrintTo(const RingId& ring, std::ostream* out) {
 }
 
 void PrintTo(const Failure& failure, std::ostream* out) {
-  *out << failure.call << ": " << failure.error << " \"" << failure.detail << "\"";
+  *out << failure.call << ": " << failure.error << " \"" << failure.detail << "\""
+       << (failure.may_be_isolated ? ", may be isolated" : "");
 }
 
 void PrintTo(Source source, std::ostream* out) { *out << name_of(source); }
