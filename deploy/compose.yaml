@@ -1,23 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
-# Runs the exporter, Prometheus with the rules, Alertmanager, and Grafana with the dashboards on a cluster
-# node with Docker. First give the exporter access to corosync. Run as root:
+# Runs the exporter, Prometheus with the rules, Alertmanager, and Grafana with the dashboards on a cluster node.
+# The steps are in docs/container.md, under "The whole stack with compose".
 #
-#   printf 'uidgid {\n    uid: 10056\n}\n' >/etc/corosync/uidgid.d/corosync-exporter-container
-#   corosync-cmapctl -s uidgid.uid.10056 u8 1
-#   chmod -R a+rX deploy dashboards    # the containers run as other users
-#   docker compose --file deploy/compose.yaml up --build --detach
+# Keep your settings in the file .env beside this one, so that each `up` finds them:
 #
-# Grafana is at http://localhost:3000/ (log in as admin with the password admin, and set a new one),
-# Prometheus at http://localhost:9090/, Alertmanager at http://localhost:9093/. All of them listen only on the
-# loopback address. Set your receivers in prometheus/alertmanager.yml.
-#
-# Other nodes need only the exporter, on an address that this Prometheus can reach. Add it to
-# compose/targets/corosync.yml:
-#
-#   COROSYNC_EXPORTER_LISTEN=10.0.0.2:10056 docker compose --file deploy/compose.yaml up --build --detach exporter
-#
-# This file was not tested with Docker. tests/check-compose checks it with the schema of docker-compose, the
-# mounted files with promtool and amtool, and the flags with the programs.
+#   echo COROSYNC_EXPORTER_LISTEN=:10056 >>deploy/.env    # on each node, so that the others reach its exporter
 
 # All services use the host's network: corosync's sockets are there, and the files in deploy/prometheus work
 # unchanged.
@@ -41,6 +28,9 @@ services:
       - --web.listen-address=${COROSYNC_EXPORTER_LISTEN:-127.0.0.1:10056}
     volumes:
       - exporter:/var/lib/corosync-exporter # the record, which survives a reset of the node
+      - /etc/corosync:/etc/corosync:ro
+      - /etc/hosts:/etc/hosts:ro
+      - /run/systemd/units:/run/systemd/units:ro
 
   prometheus:
     <<: *confined

@@ -111,11 +111,12 @@ class ExporterCase(unittest.TestCase):
         self._exporters = []
         self.home = pathlib.Path(tempfile.mkdtemp(dir=self.work))
 
-    def start_exporter(self, node, *flags, **how):
-        """Starts an exporter in the node. The end of the test stops it, and checks that it stops cleanly."""
+    def start_exporter(self, node, *flags, network=None, port=None, **how):
+        """Starts an exporter in the node, or in another network. The end of the test stops it, and checks that it
+        stops cleanly."""
         number = len(self._exporters)
         started = exporter.Exporter(
-            self.lab, node, *flags, port=FIRST_PORT + number,
+            network or self.lab, node, *flags, port=port or FIRST_PORT + number,
             stderr=self.work / f'exporter-{number}.log', **how)
         self._exporters.append(started)
         self.addCleanup(started.stop)

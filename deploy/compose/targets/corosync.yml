@@ -1,3 +1,3 @@
-# The exporter beside this Prometheus. Add the other nodes of the cluster, and other clusters as
+# The exporter beside this Prometheus. Replace it with all nodes of the cluster. Add other clusters as
 # deploy/prometheus/targets/corosync.yml shows; Prometheus reads this again as it changes.
 - targets: [localhost:10056]
