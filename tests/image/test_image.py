@@ -29,6 +29,8 @@ GRANTED_SECONDS = 40
 
 
 class ImageTest(clients.Clients, case.ClusterCase):
+    _process = None
+
     @classmethod
     def setUpClass(cls):
         why = image.missing()
@@ -103,12 +105,14 @@ class ImageTest(clients.Clients, case.ClusterCase):
                 self.start_container(user=user)
                 wait_until(lambda: any(file.stat().st_size for file in self.volume.glob('*.jsonl')), 10,
                            'the volume has a record')
-                self.assertEqual(self.page().value('corosync_exporter_storage_up'), 1)
+                wait_until(lambda: self.page().find('corosync_exporter_storage_up') == 1, case.READ_SECONDS,
+                           'the record is synced')
                 self.end_container()
 
     # --- the container ---
 
     def start_container(self, *flags, user=None):
+        self.end_container()  # that of a subtest that has failed
         self.volume = self.work / f'volume-{user}'
         log = open(self.work / 'log', 'wb')
         self.addCleanup(log.close)
@@ -131,10 +135,10 @@ class ImageTest(clients.Clients, case.ClusterCase):
 
     def end_container(self):
         # `unshare --kill-child` has no effect after setpriv.
-        if self._process.poll() is None:
+        if self._process and self._process.poll() is None:
             with contextlib.suppress(ProcessLookupError):
                 os.kill(self.pid or self._process.pid, signal.SIGKILL)
-        self._process.wait()
+            self._process.wait()
 
     def exec(self, *command):
         return subprocess.run(
