@@ -2,10 +2,8 @@
 #include "watch/statistics_reader.h"
 
 #include <algorithm>
-#include <array>
 #include <cstddef>
 #include <string>
-#include <string_view>
 #include <utility>
 
 #include "base/clock.h"
@@ -20,31 +18,19 @@ using namespace std::chrono_literals;
 using std::chrono::microseconds;
 using std::chrono::milliseconds;
 
-// The names in corosync's exec/stats.c.
-constexpr std::array<std::pair<TotemMessage, std::string_view>, 6> messages{{
-    {TotemMessage::token, "orf_token"},
-    {TotemMessage::multicast, "mcast"},
-    {TotemMessage::join, "memb_join"},
-    {TotemMessage::merge_detect, "memb_merge_detect"},
-    {TotemMessage::commit_token, "memb_commit_token"},
-    {TotemMessage::token_hold_cancel, "token_hold_cancel"},
-}};
-constexpr std::array<std::pair<TotemPhase, std::string_view>, 4> phases{{
-    {TotemPhase::operational, "operational"},
-    {TotemPhase::gather, "gather"},
-    {TotemPhase::commit, "commit"},
-    {TotemPhase::recovery, "recovery"},
-}};
-
 std::string link_prefix(LinkId id) {
   return "stats.knet.node" + to_string(id.first) + ".link" + std::to_string(id.second) + ".";
 }
 
-template <class Kind>
-void put(std::map<Kind, std::uint64_t>& counters, Kind kind, std::optional<std::uint64_t> count) {
-  if (count) {
-    counters[kind] = *count;
+std::string totem_prefix(TotemStatistic::Group group, Generation generation) {
+  const bool is_v2 = generation == Generation::v2;
+  switch (group) {
+    case TotemStatistic::Group::srp:
+      return is_v2 ? "runtime.totem.pg.mrp.srp." : "stats.srp.";
+    case TotemStatistic::Group::ipc:
+      return is_v2 ? "runtime.connections." : "stats.ipcs.global.";
   }
+  return "";
 }
 
 }  // namespace
@@ -81,14 +67,16 @@ std::map<LinkId, LinkStatistics> StatisticsReader::links(std::span<const LinkId>
 std::optional<LinkStatistics> StatisticsReader::link(LinkId id, When when) {
   const SteadyTime now = when.now;
   const std::string prefix = link_prefix(id);
-  const auto read = [&](const std::string& key) { return cmap_.number(prefix + key); };
+  const auto whole = [&](LinkKey key) { return prefix + std::string{key.row().key}; };
+  const auto read = [&](LinkKey key) { return cmap_.number(whole(key)); };
+  const auto read_time = [&](LinkKey key) { return cmap_.duration<microseconds>(whole(key)); };
   const auto known = links_.find(id);
   LinkStatistics link = known != links_.end() ? known->second : LinkStatistics{};
   const SteadyTime begin = current_moment().steady;
   const auto downs = read("down_count");
   const bool is_slow_due = known == links_.end() || cleared_.contains(id) || downs != link.downs ||
                            now - traffic_read_[id] >= slow_after_;
-  const auto is_due = [&](std::string_view key) { return when.is_due(pace_of(key), is_slow_due); };
+  const auto is_due = [&](LinkKey key) { return when.is_due(key.row().pace, is_slow_due); };
   // A link that is up cannot come up again before it has gone down.
   const auto ups =
       is_due("up_count") || link.ups != link.downs || link.ups == 0 ? read("up_count") : link.ups;
@@ -105,20 +93,20 @@ std::optional<LinkStatistics> StatisticsReader::link(LinkId id, When when) {
     return is_old ? LinkStatistics{.downs = *downs, .ups = *ups} : link;
   }
   if (is_due("traffic")) {
-    link.traffic = traffic_[id].refresh(read, now);
+    link.traffic = traffic_[id].refresh(
+        [&](const std::string& key) { return cmap_.number(prefix + key); }, now);
     traffic_read_[id] = now;
     cleared_.erase(id);
   }
   // Before the first sample the minimum is 2^32-1 and the rest 0.
-  const auto latency =
-      is_due("latency_ave") ? cmap_.duration<microseconds>(prefix + "latency_ave") : link.latency;
+  const auto latency = is_due("latency_ave") ? read_time("latency_ave") : link.latency;
   const bool has_samples =
       (link.latency && latency > 0us) || read("latency_samples").value_or(0) > 0;
   link.latency = has_samples ? latency : std::nullopt;
   if (!has_samples) {
     link.latency_max.reset();
   } else if (is_due("latency_max") || link.latency_max < latency) {
-    link.latency_max = cmap_.duration<microseconds>(prefix + "latency_max");
+    link.latency_max = read_time("latency_max");
   }
   return link;
 }
@@ -137,67 +125,39 @@ bool StatisticsReader::runs_knet() {
   return generation_ != Generation::v2 && cmap_.number("stats.knet.handle.tx_crypt_packets");
 }
 
-std::optional<std::uint64_t> StatisticsReader::totem_counter(std::string_view key) {
-  const bool is_v2 = generation_ == Generation::v2;
-  return cmap_.number((is_v2 ? "runtime.totem.pg.mrp.srp." : "stats.srp.") + std::string{key});
-}
-
 // Corosync 2 writes its counters every 1.5 s.
 milliseconds StatisticsReader::lag() const { return generation_ == Generation::v2 ? 2s : 0s; }
 
-Totem StatisticsReader::ring_counters(When when) {
-  counters_.refresh([this](std::string_view key) { return totem_counter(key); }, when,
-                    TotemCounters::Scope::of_the_ring);
-  Totem totem;
-  put_counters(totem);
+Totem StatisticsReader::read_rows(When when, TotemCounters::Scope scope) {
+  counters_.refresh(
+      [this](const TotemStatistic& row) {
+        return cmap_.number(totem_prefix(row.group, generation_).append(row.key));
+      },
+      when, scope);
+  Totem totem{.lag = lag()};
+  for (const TotemStatistic& row : totem_statistics) {
+    if (const auto number = counters_.at(row)) {
+      row.place.put(totem, *number);
+    }
+  }
+  look_for_clearing(counters_.at("orf_token_rx"));
   return totem;
 }
 
-void StatisticsReader::put_counters(Totem& totem) {
-  look_for_clearing(counters_.at("orf_token_rx"));
-  totem.lag = lag();
-  if (const auto fault = counters_.at("firewall_enabled_or_nic_failure")) {
-    totem.network_fault = *fault != 0;
-  }
-  for (const auto& [message, name] : messages) {
-    put(totem.transmitted, message, counters_.at(std::string{name} + "_tx"));
-    put(totem.received, message, counters_.at(std::string{name} + "_rx"));
-  }
-  for (const auto& [phase, name] : phases) {
-    put(totem.entered, phase, counters_.at(std::string{name} + "_entered"));
-    put(totem.token_losses, phase, counters_.at(std::string{name} + "_token_lost"));
-  }
+Totem StatisticsReader::ring_counters(When when) {
+  return read_rows(when, TotemCounters::Scope::of_the_ring);
 }
 
 Totem StatisticsReader::totem(When when) {
   const bool is_v2 = generation_ == Generation::v2;
-  const std::string ipc_prefix = is_v2 ? "runtime.connections." : "stats.ipcs.global.";
-  counters_.refresh(
-      [&](std::string_view key) {
-        return key == "active" || key == "closed" ? cmap_.number(ipc_prefix + std::string{key})
-                                                  : totem_counter(key);
-      },
-      when);
-  const auto duration = [this](std::string_view key) {
-    const auto count = counters_.at(key);
-    return count ? std::optional{milliseconds{*count}} : std::nullopt;
-  };
-  Totem totem{.retransmits = counters_.at("mcast_retx"),
-              .consensus_timeouts = counters_.at("consensus_timeouts"),
-              .dropped_messages = counters_.at("rx_msg_dropped"),
-              .token_interval = duration("mtt_rx_token"),
-              .token_hold = duration("avg_token_workload"),
-              .backlog_messages = counters_.at("avg_backlog_calc"),
-              .pauses = pauses(),
-              .ipc_connections = counters_.at("active"),
-              .ipc_closed = counters_.at("closed")};
+  Totem totem = read_rows(when, TotemCounters::Scope::all);
+  totem.pauses = pauses();
   totem.records_pauses = records_pauses();
   if (is_v2 && !totem.retransmits) {  // in its first 1.5 s, it has only these keys, all set to 0
     totem.token_interval.reset();
     totem.token_hold.reset();
     totem.backlog_messages.reset();
   }
-  put_counters(totem);
   return totem;
 }
 

@@ -15,7 +15,6 @@
 #include <optional>
 #include <set>
 #include <span>
-#include <string_view>
 #include <vector>
 
 #include "base/clock.h"
@@ -72,11 +71,10 @@ class StatisticsReader {
 
  private:
   [[nodiscard]] std::optional<model::LinkStatistics> link(model::LinkId id, When when);
-  void put_counters(model::Totem& totem);
+  [[nodiscard]] model::Totem read_rows(When when, TotemCounters::Scope scope);
   void look_for_clearing(std::optional<std::uint64_t> tokens);
   [[nodiscard]] const std::vector<model::SchedulingPause>& pauses();
   [[nodiscard]] bool records_pauses();
-  [[nodiscard]] std::optional<std::uint64_t> totem_counter(std::string_view key);
   [[nodiscard]] std::chrono::milliseconds lag() const;
 
   CmapReader cmap_;

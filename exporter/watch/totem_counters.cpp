@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "watch/totem_counters.h"
 
-#include <array>
 #include <utility>
 
 #include "model/settlement.h"
@@ -10,8 +9,10 @@ namespace corosync_exporter::watch {
 namespace {
 
 // Beside those with Pace::first.
-bool is_of_the_ring(std::string_view key) {
-  return key == "firewall_enabled_or_nic_failure" || key.starts_with("recovery_");
+bool is_of_the_ring(const TotemStatistic& row) {
+  const auto is = [&](TotemKey key) { return &key.row() == &row; };
+  return is("firewall_enabled_or_nic_failure") || is("recovery_entered") ||
+         is("recovery_token_lost");
 }
 
 }  // namespace
@@ -23,21 +24,21 @@ void TotemCounters::refresh(const Read& read, When when, Scope scope) {
   // In this order, a ring that is counted has all of its joins counted, too.
   const bool has_formed = update("operational_entered", read);
   const bool has_joined = update("memb_join_tx", read);
-  const auto tokens = values_["orf_token_rx"];
+  const auto tokens = at("orf_token_rx");
   const bool has_token = update("orf_token_rx", read);
   const bool was_cleared = at("orf_token_rx") < tokens;
   const bool is_whole =
       whole_.is_due(now) || was_cleared || was_forming || has_formed || has_joined;
   const bool is_slow_due = is_whole || now - slow_read_ >= slow_after_;
   bool has_moved = false;
-  for (const auto& [key, pace] : totem_paces) {
-    if (scope == Scope::of_the_ring && !is_of_the_ring(key)) {
+  for (const TotemStatistic& row : totem_statistics) {
+    if (scope == Scope::of_the_ring && !is_of_the_ring(row)) {
       continue;
     }
-    if (pace == Pace::while_forming && is_whole) {
-      has_moved = update(key, read) || has_moved;
-    } else if (when.is_due(pace, is_slow_due)) {
-      update(key, read);
+    if (row.pace == Pace::while_forming && is_whole) {
+      has_moved = update(row, read) || has_moved;
+    } else if (when.is_due(row.pace, is_slow_due)) {
+      update(row, read);
     }
   }
   const bool has_merge_detects = is_slow_due && scope == Scope::all;
@@ -57,9 +58,9 @@ bool TotemCounters::has_open_recovery() const {
          at("operational_entered").value_or(0) + at("recovery_token_lost").value_or(0);
 }
 
-bool TotemCounters::update(std::string_view key, const Read& read) {
-  const auto value = read(key);
-  return std::exchange(values_[key], value) != value || !value;
+bool TotemCounters::update(const TotemStatistic& row, const Read& read) {
+  const auto value = read(row);
+  return std::exchange(values_[row.key], value) != value || !value;
 }
 
 }  // namespace corosync_exporter::watch

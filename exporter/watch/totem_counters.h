@@ -16,13 +16,14 @@
 #include "base/time.h"
 #include "base/whole_readings.h"
 #include "watch/pace.h"
+#include "watch/totem_statistics.h"
 
 namespace corosync_exporter::watch {
 
 class TotemCounters {
  public:
-  // Reads a key without its prefix, such as "mcast_tx". Empty if there is none.
-  using Read = std::function<std::optional<std::uint64_t>(std::string_view)>;
+  // Empty if corosync lacks the key.
+  using Read = std::function<std::optional<std::uint64_t>(const TotemStatistic&)>;
 
   explicit TotemCounters(Duration slow_after = {}) : slow_after_{slow_after} {}
 
@@ -30,14 +31,16 @@ class TotemCounters {
 
   void refresh(const Read& read, When when, Scope scope = Scope::all);
   // Empty if corosync lacks the key, or if it was never read.
-  [[nodiscard]] std::optional<std::uint64_t> at(std::string_view key) const {
-    const auto found = values_.find(key);
+  [[nodiscard]] std::optional<std::uint64_t> at(const TotemStatistic& row) const {
+    const auto found = values_.find(row.key);
     return found != values_.end() ? found->second : std::nullopt;
   }
+  [[nodiscard]] std::optional<std::uint64_t> at(TotemKey key) const { return at(key.row()); }
 
  private:
   // Returns whether it has moved, or is unknown.
-  bool update(std::string_view key, const Read& read);
+  bool update(const TotemStatistic& row, const Read& read);
+  bool update(TotemKey key, const Read& read) { return update(key.row(), read); }
   [[nodiscard]] bool has_open_recovery() const;
 
   std::map<std::string_view, std::optional<std::uint64_t>> values_;

@@ -175,6 +175,7 @@ add_unit_tests(watch_tests THREADS
     readings_test.cpp
     statistics_reader_test.cpp
     subscription_test.cpp
+    totem_statistics_test.cpp
     votequorum_reader_test.cpp
     watcher_errors_test.cpp
     watcher_test.cpp

@@ -2,6 +2,7 @@
 // Counters that are not read each time are never old, and calm costs few calls.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <initializer_list>
@@ -10,7 +11,6 @@
 #include <random>
 #include <stdexcept>
 #include <string>
-#include <string_view>
 
 #include "print_model.h"
 #include "watch/link_traffic.h"
@@ -143,12 +143,12 @@ class TotemCountersTest : public ::testing::Test {
     calls = 0;
     keys["orf_token_rx"] += has_token ? 1 : 0;
     counters.refresh(
-        [this](std::string_view key) {
-          if (key == failing) {
+        [this](const TotemStatistic& row) {
+          if (row.key == failing) {
             throw std::runtime_error{"cancelled"};
           }
           ++calls;
-          return keys[std::string{key}];
+          return keys[std::string{row.key}];
         },
         {now, is_in_trouble}, scope);
   }
@@ -159,7 +159,9 @@ class TotemCountersTest : public ::testing::Test {
     }
     refresh();
     for (const auto& [key, value] : keys) {
-      EXPECT_EQ(counters.at(key), value) << key;
+      const auto* const row = std::ranges::find(totem_statistics, key, &TotemStatistic::key);
+      ASSERT_NE(row, totem_statistics.end()) << key;
+      EXPECT_EQ(counters.at(*row), value) << key;
     }
   }
 

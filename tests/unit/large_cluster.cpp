@@ -4,6 +4,8 @@
 #include <cstring>
 #include <string>
 
+#include "watch/totem_statistics.h"
+
 namespace corosync_exporter {
 namespace {
 
@@ -26,34 +28,10 @@ void add_link(fake_corosync::Cluster& cluster, std::uint32_t node, std::uint32_t
 }
 
 void add_totem(fake_corosync::Cluster& cluster) {
-  for (const char* name : {"mcast_retx",
-                           "consensus_timeouts",
-                           "rx_msg_dropped",
-                           "mtt_rx_token",
-                           "avg_token_workload",
-                           "avg_backlog_calc",
-                           "firewall_enabled_or_nic_failure",
-                           "orf_token_tx",
-                           "orf_token_rx",
-                           "mcast_tx",
-                           "mcast_rx",
-                           "memb_join_tx",
-                           "memb_join_rx",
-                           "memb_merge_detect_tx",
-                           "memb_merge_detect_rx",
-                           "memb_commit_token_tx",
-                           "memb_commit_token_rx",
-                           "token_hold_cancel_tx",
-                           "token_hold_cancel_rx",
-                           "operational_entered",
-                           "operational_token_lost",
-                           "gather_entered",
-                           "gather_token_lost",
-                           "commit_entered",
-                           "commit_token_lost",
-                           "recovery_entered",
-                           "recovery_token_lost"}) {
-    cluster.statistics[std::string{"stats.srp."} + name] = std::uint64_t{12'345};
+  for (const watch::TotemStatistic& row : watch::totem_statistics) {
+    if (row.group == watch::TotemStatistic::Group::srp) {
+      cluster.statistics["stats.srp." + std::string{row.key}] = std::uint64_t{12'345};
+    }
   }
   cluster.statistics["stats.ipcs.global.active"] = std::uint64_t{6};
   cluster.statistics["stats.ipcs.global.closed"] = std::uint64_t{7};

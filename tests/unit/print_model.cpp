@@ -6,6 +6,8 @@
 #include <ostream>
 #include <string>
 
+#include "watch/totem_statistics.h"
+
 namespace corosync_exporter::model {
 namespace {
 
@@ -219,16 +221,12 @@ void PrintTo(const RedundantRing& ring, std::ostream* out) {
 }
 
 void PrintTo(const Totem& totem, std::ostream* out) {
-  *out << "{transmitted " << text(totem.transmitted) << " received " << text(totem.received)
-       << " entered " << text(totem.entered) << " token_losses " << text(totem.token_losses)
-       << " retransmits " << text(totem.retransmits) << " consensus_timeouts "
-       << text(totem.consensus_timeouts) << " dropped_messages " << text(totem.dropped_messages)
-       << " token_interval " << text(totem.token_interval) << " token_hold "
-       << text(totem.token_hold) << " backlog_messages " << text(totem.backlog_messages)
-       << " network_fault " << text(totem.network_fault) << " pauses " << text(totem.pauses)
-       << " records_pauses " << totem.records_pauses << " ipc_connections "
-       << text(totem.ipc_connections) << " ipc_closed " << text(totem.ipc_closed) << " queued "
-       << text(totem.queued) << " settings " << text(totem.settings) << "}";
+  *out << "{";
+  for (const watch::TotemStatistic& row : watch::totem_statistics) {
+    *out << row.key << " " << text(row.place.get(totem)) << " ";
+  }
+  *out << "pauses " << text(totem.pauses) << " records_pauses " << totem.records_pauses
+       << " queued " << text(totem.queued) << " settings " << text(totem.settings) << "}";
 }
 
 void PrintTo(const Crypto& crypto, std::ostream* out) {
