@@ -261,7 +261,9 @@ void PrintTo(const Present& present, std::ostream* out) {
        << " device " << text(present.device) << " rules " << text(present.rules) << " reachability "
        << text(present.reachability) << " link_statistics " << text(present.link_statistics)
        << " totem " << text(present.totem) << " running " << text(present.running)
-       << " redundant_rings " << text(present.redundant_rings) << "}";
+       << " redundant_rings " << text(present.redundant_rings) << " next_start "
+       << (present.next_start ? present.next_start->file : "unknown") << " clients "
+       << (present.clients ? text(present.clients->services.size()) : "unknown") << "}";
 }
 
 void PrintTo(const QuorumHistory& history, std::ostream* out) {

@@ -2,16 +2,21 @@
 // Random sequences of events that corosync might cause. They have few nodes and few rings, so that
 // events repeat and collide. Some events arrive late, and some pauses are longer than stale_after.
 //
-// The same seed gives the same events on every machine.
+// The same seed gives the same events on every machine. Each kind of Event needs a `fill`, or this
+// does not compile.
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <random>
 #include <string>
+#include <utility>
+#include <variant>
 #include <vector>
 
 #include "model/events.h"
+#include "watch/totem_statistics.h"
 
 namespace corosync_exporter::model {
 
@@ -31,14 +36,16 @@ class RandomEvents {
   // `now`: the present time, for an Answered event, which may be reported late.
   Event event(SteadyTime now = {}) {
     now_ = now;
-    if (!connected_ && !chance(20)) {  // in 20 %, an event arrives late
-      return try_to_connect();
-    }
-    if (connected_ && chance(5)) {
-      connected_ = false;
-      return Disconnected{.failure = failure()};
-    }
-    return word();
+    Event event = next_kind();
+    std::visit([this](auto& empty) { this->fill(empty); }, event);
+    return event;
+  }
+
+  template <class Kind>
+  Kind event_of_kind() {
+    Kind event;
+    fill(event);
+    return event;
   }
 
   // A random number less than `limit`.
@@ -46,113 +53,155 @@ class RandomEvents {
   bool chance(std::uint32_t percent) { return below(100) < percent; }
 
  private:
-  Event try_to_connect() {
-    if (chance(40)) {
-      return ConnectFailed{.failure = failure()};
+  Event next_kind() {
+    if (!connected_ && !chance(20)) {  // in 20 %, an event arrives late
+      connected_ = chance(60);
+      return connected_ ? Event{Connected{}} : ConnectFailed{};
     }
-    connected_ = true;
-    return Connected{.has_provider = chance(80)};
-  }
-
-  Event word() {
-    switch (below(10)) {
-      case 0:
-      case 1:
-        return NodeListNotified{
-            .ring = ring(), .members = some_nodes(), .joined = few_nodes(), .left = few_nodes()};
-      case 2:
-      case 3:
-        return QuorumNotified{.quorate = chance(50), .ring = ring()};
-      case 4:
-        return chance(50) ? Event{VotequorumNodeListNotified{}}
-               : chance(50)
-                   ? Event{ExpectedVotesNotified{}}
-                   : Event{DeviceInfoNotified{.node = node(), .info = chance(50) ? name() : ""}};
-      case 5:
-        return VotequorumQuorumNotified{.voters = some_nodes()};
-      case 6:
-        return VotesRead{.votes = votes()};
-      case 7:
-        return ConfigurationRead{
-            .info = {.cluster_name = name(), .transport = name(), .provider = name()},
-            .wait_for_all_status = chance(50),
-            .rules = {.tie_breaker = {.kind = chance(50) ? TieBreaker::Kind::lowest
-                                                         : TieBreaker::Kind::highest}},
-            .device =
-                chance(50) ? std::optional{DeviceConfiguration{.model = name()}} : std::nullopt,
-            .nodes = configuration(),
-            .running = RunningConfiguration{.links = chance(50) ? 1U : 2U}};
-      case 8:
-        return statistics();
-      default:
-        return end_of_reading();
+    if (connected_ && chance(5)) {
+      connected_ = false;
+      return Disconnected{};
     }
-  }
-
-  Event end_of_reading() {
-    const auto source = static_cast<Source>(below(3));
-    switch (below(6)) {
-      case 0:
-        return LocalNodeRead{.id = node()};
-      case 1:
-        return SourceRead{.source = source};
-      case 2:
-        return ReadingInterrupted{.source = source};
-      case 3:
-        return CallCancelled{.call = name(), .connects = chance(50)};
-      case 4:
-        return Answered{.at = now_ - std::chrono::milliseconds{below(3000)}};
-      default:
-        return ReadingFailed{.source = source, .failure = failure()};
+    if (chance(45)) {  // most of the logic is about these
+      return chance(70) ? (chance(50) ? Event{NodeListNotified{}} : QuorumNotified{})
+                        : (chance(50) ? Event{VotesRead{}} : ConfigurationRead{});
     }
-  }
-
-  Event statistics() {
-    switch (below(3)) {
-      case 0: {
-        ReachabilityRead reading;
-        for (const NodeId peer : some_nodes()) {
-          reading.nodes[peer] = {.reachable = chance(50),
-                                 .links = {{static_cast<LinkNumber>(below(8)),
-                                            {.enabled = chance(50),
-                                             .connected = chance(50),
-                                             .mtu_bytes = 500 + 50 * below(9)}}}};
-        }
-        return reading;
-      }
-      case 1: {
-        LinkStatisticsRead reading;
-        for (const NodeId peer : some_nodes()) {
-          LinkStatistics& link = reading.links[{peer, static_cast<LinkNumber>(below(8))}];
-          link = {.downs = below(9), .ups = below(9)};
-          link.traffic[static_cast<Traffic>(below(4))].receive_bytes = below(9);
-          if (chance(50)) {
-            link.latency = std::chrono::microseconds{below(9)};
-          }
-        }
-        return reading;
-      }
-      default: {
-        Totem totem{.transmitted = {{static_cast<TotemMessage>(below(6)), below(9)}},
-                    .entered = {{static_cast<TotemPhase>(below(4)), below(9)}}};
-        if (chance(50)) {
-          totem.network_fault = chance(50);
-        }
-        if (chance(50)) {
-          totem.settings.token_timeout = std::chrono::milliseconds{below(9)};
-          totem.settings.last_reload_succeeded = chance(50);
-        }
-        for (std::uint32_t i = below(4); i > 0; --i) {  // corosync keeps ten
-          pauses_.insert(pauses_.begin(),
-                         {.at = SystemTime{std::chrono::milliseconds{++last_pause_}}});
-        }
-        pauses_.resize(std::min<std::size_t>(pauses_.size(), 10));
-        totem.pauses = pauses_;
-        return TotemRead{.totem = totem};
+    for (;;) {
+      Event event = one_of(std::make_index_sequence<std::variant_size_v<Event>>{});
+      if (!std::holds_alternative<Connected>(event) &&
+          !std::holds_alternative<ConnectFailed>(event) &&
+          !std::holds_alternative<Disconnected>(event)) {
+        return event;
       }
     }
   }
 
+  template <std::size_t... index>
+  Event one_of(std::index_sequence<index...> /*all*/) {
+    static const std::array kinds{Event{std::in_place_index<index>}...};
+    return kinds.at(below(kinds.size()));
+  }
+
+  void fill(Connected& event) { event.has_provider = chance(80); }
+  void fill(ConnectFailed& event) { event.failure = failure(); }
+  void fill(Disconnected& event) { event.failure = failure(); }
+
+  void fill(NodeListNotified& event) {
+    event = {.ring = ring(), .members = some_nodes(), .joined = few_nodes(), .left = few_nodes()};
+  }
+  void fill(QuorumNotified& event) { event = {.quorate = chance(50), .ring = ring()}; }
+  void fill(VotequorumNodeListNotified& /*event*/) {}
+  void fill(VotequorumQuorumNotified& event) { event.voters = some_nodes(); }
+  void fill(ExpectedVotesNotified& /*event*/) {}
+  void fill(DeviceInfoNotified& event) {
+    event = {.node = node(), .info = chance(50) ? name() : ""};
+  }
+
+  void fill(VotesRead& event) { event.votes = votes(); }
+  void fill(NewestRingRead& event) { event.ring = ring(); }
+  void fill(LocalNodeRead& event) { event.id = node(); }
+  void fill(ConfigurationRead& event) {
+    event = {
+        .info = {.cluster_name = name(), .transport = name(), .provider = name()},
+        .wait_for_all_status = chance(50),
+        .rules = {.tie_breaker = {.kind = chance(50) ? TieBreaker::Kind::lowest
+                                                     : TieBreaker::Kind::highest}},
+        .device = chance(50) ? std::optional{DeviceConfiguration{.model = name()}} : std::nullopt,
+        .nodes = configuration(),
+        .running = RunningConfiguration{.links = chance(50) ? 1U : 2U}};
+    if (chance(30)) {
+      event.redundant_rings = {{.number = below(2), .faulty = chance(50)}};
+    }
+  }
+  void fill(NextStartRead& event) {
+    NextStart next{.file = name()};
+    if (chance(50)) {
+      next.error = FileError{.line = below(9), .reason = name()};
+    }
+    event.next = std::move(next);
+  }
+
+  void fill(ReachabilityRead& event) {
+    for (const NodeId peer : some_nodes()) {
+      Reachability& reachability = event.nodes[peer];
+      reachability.reachable = chance(50);
+      for (const LinkNumber number : some_links()) {
+        reachability.links[number] = {
+            .enabled = chance(50), .connected = chance(50), .mtu_bytes = 500 + 50 * below(9)};
+      }
+    }
+  }
+  void fill(LinkStatisticsRead& event) {
+    for (const NodeId peer : some_nodes()) {
+      for (const LinkNumber number : some_links()) {
+        LinkStatistics& link = event.links[{peer, number}];
+        link = {.latency = maybe<std::chrono::microseconds>(),
+                .latency_max = maybe<std::chrono::microseconds>(),
+                .downs = below(9),
+                .ups = below(9)};
+        const auto kind = static_cast<Traffic>(below(4));
+        link.traffic[kind].receive_bytes = below(9);
+      }
+    }
+  }
+
+  // A field of Totem gets a value only through its row, as in the program.
+  void fill(TotemRead& event) {
+    Totem& totem = event.totem;
+    for (const watch::TotemStatistic& row : watch::totem_statistics) {
+      if (const auto number = maybe<std::uint64_t>()) {
+        row.place.put(totem, *number);
+      }
+    }
+    totem.settings = {.token_timeout = maybe<std::chrono::milliseconds>(),
+                      .consensus_timeout = maybe<std::chrono::milliseconds>(),
+                      .version = maybe<std::uint64_t>(),
+                      .checksum = maybe<std::uint64_t>(),
+                      .last_reload_succeeded = maybe<bool>()};
+    if (chance(50)) {
+      totem.settings.crypto = {.model = name(), .cipher = name(), .hash = name()};
+    }
+    if (chance(50)) {
+      totem.queued = {{name(), below(9)}};
+    }
+    for (std::uint32_t i = below(4); i > 0; --i) {  // corosync keeps ten
+      pauses_.insert(pauses_.begin(), {.at = SystemTime{std::chrono::milliseconds{++last_pause_}}});
+    }
+    pauses_.resize(std::min<std::size_t>(pauses_.size(), 10));
+    totem.pauses = pauses_;
+  }
+  void fill(RingActivityRead& event) {
+    if (chance(10)) {  // somebody has cleared the counters
+      activity_ = {};
+    }
+    activity_.tokens += below(3);
+    for (std::uint64_t* const count : {&activity_.joins, &activity_.rings}) {
+      *count += chance(15) ? 1 : 0;
+    }
+    activity_.network_fault = chance(10);
+    event.activity = activity_;
+  }
+  void fill(ClientsSeen& event) {
+    const Clients::Service service{.connections = below(9),
+                                   .unread_for = std::chrono::seconds{below(9)}};
+    event.clients = {.services = {{name(), service}}, .shows_reads = chance(80)};
+  }
+
+  void fill(SourceRead& event) { event.source = source(); }
+  void fill(ReadingFailed& event) { event = {.source = source(), .failure = failure()}; }
+  void fill(ReadingInterrupted& event) { event.source = source(); }
+  void fill(CallCancelled& event) { event = {.call = name(), .connects = chance(50)}; }
+  void fill(Answered& event) { event.at = now_ - std::chrono::milliseconds{below(3000)}; }
+
+  template <class Number>
+  std::optional<Number> maybe() {
+    return chance(50) ? std::optional{static_cast<Number>(below(9))} : std::nullopt;
+  }
+  Source source() { return all_sources.at(below(all_sources.size())); }
+  std::vector<LinkNumber> some_links() {
+    const auto first = static_cast<LinkNumber>(below(2));
+    return chance(50) ? std::vector{first} : std::vector<LinkNumber>{first, 7};
+  }
   NodeId node() { return NodeId{1 + below(5)}; }
   RingId ring() { return {.leader = NodeId{1 + below(2)}, .sequence = 4 * (1 + below(3))}; }
   std::string name() { return std::string(1, static_cast<char>('a' + below(4))); }
@@ -200,7 +249,10 @@ class RandomEvents {
   std::map<NodeId, NodeConfiguration> configuration() {
     std::map<NodeId, NodeConfiguration> nodes;
     for (const NodeId listed : some_nodes()) {
-      nodes[listed] = {.name = name(), .configured = chance(70), .votes = below(9)};
+      nodes[listed] = {.name = name(),
+                       .configured = chance(70),
+                       .votes = below(9),
+                       .version = maybe<std::uint64_t>()};
     }
     return nodes;
   }
@@ -209,6 +261,7 @@ class RandomEvents {
   bool connected_ = false;
   std::vector<SchedulingPause> pauses_;
   std::uint32_t last_pause_ = 0;
+  RingActivity activity_{};
   SteadyTime now_{};
 };
 

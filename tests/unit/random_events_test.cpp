@@ -85,6 +85,35 @@ TEST(RandomEventsTest, TheCoreAgreesWithTheReference) {
   }
 }
 
+// A proof takes several readings on one connection, so most of these events are readings of the
+// ring.
+TEST(RandomEventsTest, TheSettlementAgreesWithTheReferenceAboutRings) {
+  std::size_t proofs = 0;
+  for (std::uint32_t seed = 1; seed <= courses / 4; ++seed) {
+    RandomEvents random{seed};
+    ClusterState state;
+    ReferenceModel reference{state.stale_after};
+    Moment now = beginning;
+    Course course{.seed = seed};
+    for (int i = 0; i < events_a_course; ++i) {
+      now.steady += random.pause();
+      const Event event = random.chance(40)   ? random.event(now.steady)
+                          : random.chance(70) ? Event{random.event_of_kind<RingActivityRead>()}
+                                              : random.event_of_kind<NewestRingRead>();
+      (void)apply(state, event, now.steady);
+      reference.happened(event, now);
+      course.events.push_back({now, event});
+      const Settlement settlement = state.present ? state.present->settlement : Settlement{};
+      const ReferenceModel::Rings rings = reference.rings();
+      ASSERT_EQ(settlement.newest_sequence(), rings.newest) << course;
+      ASSERT_EQ(settlement.syncing_since().has_value(), rings.is_syncing) << course;
+      ASSERT_TRUE(!settlement.proven() || rings.may_be_settled) << course;
+      proofs += settlement.proven() ? 1 : 0;
+    }
+  }
+  EXPECT_GT(proofs, courses / 10);
+}
+
 TEST(RandomEventsTest, ReportedChangesAreTheDifferencesOfTheStates) {
   std::size_t told = 0;
   for (std::uint32_t seed = 1; seed <= courses; ++seed) {

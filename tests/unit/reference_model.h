@@ -13,6 +13,7 @@
 #include <optional>
 #include <set>
 #include <span>
+#include <type_traits>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -78,6 +79,40 @@ class ReferenceModel {
           std::max<Duration>(end.value_or(std::min(now, last_word() + stale_after_)) - begin, {});
     }
     return sum;
+  }
+
+  // What the events of this connection say about totem's rings.
+  struct Rings {
+    std::uint64_t newest = 0;  // its sequence, whether corosync has announced it or not
+    bool is_syncing = false;   // there is a verdict, but of an older ring
+    // Each proof of a settled membership needs this: the verdict of the newest ring, and a sign
+    // that a token went round.
+    bool may_be_settled = false;
+  };
+  [[nodiscard]] Rings rings() const {
+    Rings rings;
+    std::optional<std::uint64_t> decided;
+    std::optional<std::uint64_t> tokens;
+    bool has_token = false;
+    for (const Entry& entry : of_this_connection()) {
+      if (const auto* list = as<NodeListNotified>(entry)) {
+        rings.newest = std::max(rings.newest, list->ring.sequence);
+      }
+      if (const auto* read = as<NewestRingRead>(entry)) {
+        rings.newest = std::max(rings.newest, read->ring.sequence);
+      }
+      if (const auto* verdict = as<QuorumNotified>(entry); verdict && entry.decided) {
+        has_token |= decided && *decided < verdict->ring.sequence;
+        decided = verdict->ring.sequence;
+      }
+      if (const auto* read = as<RingActivityRead>(entry)) {
+        has_token |= tokens && *tokens < read->activity.tokens;
+        tokens = read->activity.tokens;
+      }
+    }
+    rings.is_syncing = decided && *decided < rings.newest;
+    rings.may_be_settled = decided && !rings.is_syncing && has_token;
+    return rings;
   }
 
  private:
@@ -236,6 +271,10 @@ class ReferenceModel {
         present.rules = configuration->rules;
         present.device = configuration->device;
         present.running = configuration->running;
+        present.redundant_rings = configuration->redundant_rings;
+      }
+      if (const auto* start = as<NextStartRead>(entry)) {
+        present.next_start = start->next;
       }
       if (const auto* reachability = as<ReachabilityRead>(entry)) {
         present.reachability =
@@ -246,6 +285,9 @@ class ReferenceModel {
       }
       if (const auto* totem = as<TotemRead>(entry)) {
         present.totem = totem->totem;
+      }
+      if (const auto* seen = as<ClientsSeen>(entry)) {
+        present.clients = seen->clients;
       }
     }
     return present;
@@ -285,12 +327,30 @@ class ReferenceModel {
     return nodes;
   }
 
+  template <class Kind, class... Kinds>
+  static constexpr bool is_among = (std::is_same_v<Kind, Kinds> || ...);
+
+  // Names each kind of event, so that none can be forgotten in this model.
+  template <class Kind>
+  static bool shows_life(const Kind& /*event*/) {
+    constexpr bool is_from_corosync =
+        is_among<Kind, Connected, NodeListNotified, QuorumNotified, VotequorumNodeListNotified,
+                 VotequorumQuorumNotified, ExpectedVotesNotified, DeviceInfoNotified, VotesRead,
+                 NewestRingRead, ConfigurationRead, LocalNodeRead, ReachabilityRead,
+                 LinkStatisticsRead, TotemRead, RingActivityRead, SourceRead, Answered>;
+    constexpr bool is_a_failure = is_among<Kind, ConnectFailed, Disconnected, ReadingFailed,
+                                           ReadingInterrupted, CallCancelled>;
+    constexpr bool is_from_elsewhere = is_among<Kind, NextStartRead, ClientsSeen>;
+    static_assert(is_from_corosync || is_a_failure || is_from_elsewhere,
+                  "add this kind of event here, and its effect to this model");
+    return is_from_corosync;
+  }
+
   // The time at which the event shows that corosync is alive. Interrupted and failed readings do
   // not show it.
   static std::optional<SteadyTime> word(const Entry& entry) {
-    if (!(entry.heard || as<Connected>(entry)) || as<ReadingFailed>(entry) ||
-        as<ConnectFailed>(entry) || as<Disconnected>(entry) || as<ReadingInterrupted>(entry) ||
-        as<CallCancelled>(entry)) {
+    if (!(entry.heard || as<Connected>(entry)) ||
+        !std::visit([](const auto& event) { return shows_life(event); }, entry.event)) {
       return std::nullopt;
     }
     const auto* answered = as<Answered>(entry);
@@ -510,11 +570,12 @@ class ReferenceModel {
 
   [[nodiscard]] std::map<Source, SourceStatus> sources() const {
     std::map<Source, SourceStatus> sources;
-    for (const Source source : {Source::votequorum, Source::cmap, Source::cfg}) {
+    for (const Source source : all_sources) {
       std::optional<SourceStatus> status;  // empty until the first attempt
       for (const Entry& entry : all_) {
         const auto* read = as<SourceRead>(entry);
-        if (entry.heard && read && read->source == source) {
+        const bool is_whole = source == Source::kernel && as<ClientsSeen>(entry);
+        if (entry.heard && (is_whole || (read && read->source == source))) {
           SteadyTime newest = entry.at.steady;
           if (status && status->last_success) {
             newest = std::max(newest, *status->last_success);

@@ -17,6 +17,7 @@
 #include "exposition/renderer.h"
 #include "page_text.h"
 #include "random_events.h"
+#include "stories.h"
 #include "story.h"
 
 namespace corosync_exporter::exposition {
@@ -27,49 +28,67 @@ namespace {
 
 // ---- Lifetimes ---------------------------------------------------------------------------------
 
-std::vector<std::string> families(const ClusterState& state, SteadyTime now) {
-  return read_page(Renderer{Build{}}.text(std::make_shared<const ClusterState>(state), now, {}, {}))
-      .families;
+std::vector<std::string> families(const Story& story) {
+  const auto state = std::make_shared<const ClusterState>(story.state());
+  return read_page(Renderer{Build{}}.text(state, story.now().steady, {}, {})).families;
 }
 
-Lifetime lifetime_of(const std::string& name) {
-  for (const Section& section : sections) {
-    for (const Description& family : section.rows) {
-      if (family.name == name) {
-        return family.lifetime;
-      }
+// The families on the pages of random states, before and after their values become unknown.
+struct Met {
+  std::set<std::string> while_read;
+  std::set<std::string> while_readings_fail;
+  std::set<std::string> while_not_up;
+
+  void look_at(const Story& story) {
+    Story read = Story{story}.pass_tokens();
+    for (const Source source : all_sources) {
+      read.then(SourceRead{source});
+    }
+    Story failed = read;
+    for (const Source source : all_sources) {
+      failed.then(ReadingFailed{.source = source});
+    }
+    add(while_read, read);
+    add(while_readings_fail, failed);
+    add(while_not_up, Story{read}.disconnect());
+    add(while_not_up, Story{read}.wait(read.state().stale_after + std::chrono::seconds{1}));
+  }
+
+  static void add(std::set<std::string>& met, const Story& story) {
+    for (std::string& family : families(story)) {
+      met.insert(std::move(family));
     }
   }
-  ADD_FAILURE() << "the table does not have " << name;
-  return {};
-}
+};
 
 TEST(TableTest, FamiliesHaveTheLifetimeInTheTable) {
-  std::set<Lifetime> seen;
+  Met met;
   for (std::uint32_t seed = 1; seed <= 100; ++seed) {
-    SCOPED_TRACE("seed " + std::to_string(seed));
     RandomEvents random{seed};
-    Story story;
-    for (int i = 0; i < 20; ++i) {
+    // Random events seldom make a whole cluster, or both readings of a link.
+    Story story = quorate()
+                      .then(random.event_of_kind<ReachabilityRead>())
+                      .then(random.event_of_kind<LinkStatisticsRead>());
+    for (int i = 1; i <= 16; ++i) {
       story.wait(random.pause()).then(random.event());
-      Story failed = story;
-      for (const Source source : {Source::votequorum, Source::cmap, Source::cfg}) {
-        failed.then(ReadingFailed{.source = source});
-      }
-      Story gone = story;
-      gone.disconnect();
-      for (const auto& family : families(story.state(), story.now().steady)) {
-        seen.insert(lifetime_of(family));
-      }
-      for (const auto& family : families(failed.state(), failed.now().steady)) {
-        ASSERT_NE(lifetime_of(family), Lifetime::reading) << family;
-      }
-      for (const auto& family : families(gone.state(), gone.now().steady)) {
-        ASSERT_EQ(lifetime_of(family), Lifetime::kept) << family;
+      if (i % 5 == 1) {
+        met.look_at(story);
       }
     }
   }
-  EXPECT_EQ(seen.size(), 3) << "the test must see all of them";
+  for (const Section& section : sections) {
+    for (const Description& family : section.rows) {
+      if (family.lifetime == Lifetime::kept) {
+        continue;
+      }
+      const std::string name{family.name};
+      EXPECT_TRUE(met.while_read.contains(name))
+          << name << " has no value from random_events.h or watch/totem_statistics.h";
+      EXPECT_EQ(met.while_readings_fail.contains(name), family.lifetime == Lifetime::present)
+          << name;
+      EXPECT_FALSE(met.while_not_up.contains(name)) << name;
+    }
+  }
 }
 
 // ---- The document ------------------------------------------------------------------------------
