@@ -143,7 +143,7 @@ add_unit_tests(config_tests THREADS
   LIBRARIES config)
 
 add_unit_tests(kernel_tests
-  SOURCES kernel/sock_diag_test.cpp
+  SOURCES kernel/sock_diag_answers_test.cpp kernel/sock_diag_test.cpp
   LIBRARIES kernel)
 
 add_unit_tests(clients_tests

@@ -274,6 +274,27 @@ TEST_F(CrowdTest, TheConnectionWithTheLongestWaitLeaves) {
   EXPECT_FALSE(connections_.free_threads());
 }
 
+TEST_F(CrowdTest, AnotherOneLeavesIfTheThreadOfTheFirstDoesNotEndInTime) {
+  keep_waiting(connections_, pairs_[1]);
+  keep_waiting(connections_, pairs_[0]);
+  EXPECT_TRUE(connections_.free_threads());
+  pass(20ms);
+  EXPECT_FALSE(connections_.free_threads()) << "that thread may be about to end";
+  pass(1ms);
+  EXPECT_TRUE(connections_.free_threads());
+  EXPECT_TRUE(pairs_[0].server_sees_end());
+}
+
+TEST_F(CrowdTest, NoConnectionLeavesWhileAThreadIsFreeOrAboutToBe) {
+  keep_waiting(connections_, pairs_[0]);
+  connections_.leave(pairs_[1].server());
+  EXPECT_FALSE(connections_.free_threads());
+  connections_.remove(pairs_[1].server());
+  close(pairs_[1].server());
+  EXPECT_FALSE(connections_.free_threads()) << "the third one has no thread yet";
+  EXPECT_FALSE(pairs_[0].server_sees_end());
+}
+
 TEST_F(CrowdTest, NoConnectionLeavesWhileTheServerWorksOrJustBeganToWait) {
   keep_waiting(connections_, pairs_[0]);
   connections_.end_wait(pairs_[0].server(), true);

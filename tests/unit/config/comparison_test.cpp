@@ -108,6 +108,38 @@ TEST(ComparisonTest, ADefaultOrAnUnusedSettingIsNoChangeInEitherDirection) {
       "totem.rrp_mode: passive > none!;totem.token: 1000 > 3000;");
 }
 
+bool lists(const Keys& running, const Keys& next) {
+  return lists_this_node(started(running), {.parsed = {.keys = with(next)}});
+}
+
+const Keys no_nodes{{"nodelist.node.0.nodeid", ""},
+                    {"nodelist.node.0.ring0_addr", ""},
+                    {"nodelist.node.1.nodeid", ""},
+                    {"nodelist.node.1.ring0_addr", ""}};
+
+TEST(ComparisonTest, AFileListsThisNodeByItsIdItsNameOrItsAddress) {
+  const Keys second{{"nodelist.local_node_pos", "1"}, {"nodelist.node.1.name", "b"}};
+  const Keys another{{"nodelist.node.1.nodeid", "9"},
+                     {"nodelist.node.1.name", "z"},
+                     {"nodelist.node.1.ring0_addr", "10.0.0.9"}};
+  EXPECT_FALSE(lists(second, another));
+  EXPECT_FALSE(lists(second, no_nodes));
+  for (const auto& [key, own] : Keys{{"nodelist.node.1.nodeid", "2"},
+                                     {"nodelist.node.1.name", "b"},
+                                     {"nodelist.node.1.ring0_addr", "beta"}}) {
+    Keys next = another;
+    next[key] = own;
+    EXPECT_TRUE(lists(second, next)) << key;
+  }
+}
+
+TEST(ComparisonTest, ANodeWithoutAnEntryMayFindOneOnlyInAChangedList) {
+  EXPECT_FALSE(lists({}, {}));
+  EXPECT_FALSE(lists({}, no_nodes));
+  EXPECT_TRUE(lists({}, {{"nodelist.node.2.ring0_addr", "10.0.0.3"}}));
+  EXPECT_TRUE(lists(no_nodes, {}));
+}
+
 TEST(ComparisonTest, TheDefaultTokenIsThatOfTheRunningCorosync) {
   EXPECT_EQ(changes(started({{"runtime.config.totem.token", "1000"}}), {{"totem.token", "3000"}}),
             "totem.token: 1000 > 3000;");
@@ -241,6 +273,41 @@ TEST(InForceTest, ButNotATransportNorALineThatCmapHasWithAnotherValue) {
   const InForce late =
       after_loading({.may_have_lost_lines = true, .first_file = with(next)}, with({}));
   EXPECT_EQ(with_lines_put_back(late, with(next)).keys, with({}));
+}
+
+TEST(InForceTest, NoLineIsPutBackUnlessItMayBeLostAndWasInTheFirstFile) {
+  const Keys file = with({{"totem.netmtu", "1400"}});
+  const auto keys_of = [&](const InForce& state) {
+    return with_lines_put_back(after_loading(state, with({})), file).keys;
+  };
+  EXPECT_EQ(keys_of({.may_have_lost_lines = true, .first_file = file}), file);
+  EXPECT_EQ(keys_of({.may_have_lost_lines = false, .first_file = file}), with({}));
+  EXPECT_EQ(keys_of({.may_have_lost_lines = true}), with({}));
+  EXPECT_EQ(keys_of({.may_have_lost_lines = true, .first_file = with({{"totem.netmtu", "1200"}})}),
+            with({}));
+}
+
+TEST(InForceTest, OnlyALineOfTotemThatNoReloadSetsIsPutBack) {
+  const Keys loaded = with({{"quorum.provider", ""}});
+  const Keys file = with({{"totem.token", "5000"},
+                          {"totem.crypto_hash", "sha1"},
+                          {"totem.ip_dscp", "af41"},
+                          {"totem.ip_version", "ipv6-4"}});
+  const InForce now = with_lines_put_back(
+      after_loading({.reloads_crypto = true, .may_have_lost_lines = true, .first_file = file},
+                    loaded),
+      file);
+  EXPECT_EQ(
+      now.keys,
+      with({{"quorum.provider", ""}, {"totem.ip_dscp", "34"}, {"totem.ip_version", "ipv6-4"}}));
+  EXPECT_EQ(now.unproven, std::set<std::string>{"totem.ip_dscp"}) << "a default is in no doubt";
+}
+
+TEST(InForceTest, ALineThatIsRememberedStaysProven) {
+  const Keys file = with({{"totem.netmtu", "1400"}});
+  const InForce late = after_loading({.may_have_lost_lines = true, .first_file = file}, file);
+  const InForce without_line = reloaded(late, {});
+  EXPECT_EQ(with_lines_put_back(without_line, file), without_line);
 }
 
 TEST(InForceTest, APortIsUnknownOnlyUntilItCanBeObserved) {
