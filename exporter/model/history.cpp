@@ -158,7 +158,8 @@ History Replay::history() const {
   return history;
 }
 
-// The steps of the clock say more about `detected` than a head of 327f6bc, unless some are missing.
+// A head of format 1 may have times that no step of the clock has corrected. So the steps say more
+// about `detected`, unless some are missing.
 void Replay::take_head(const Resets& resets) {
   if (resets.counts != resets_.counts || !resets.newest || !resets_.newest) {
     take_reset(resets, {});

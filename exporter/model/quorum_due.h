@@ -3,8 +3,7 @@
 //
 // - at once, if the node has lost it while corosync ran;
 // - 90 s after corosync's start, because it is alone until it has found the others, and a switch
-// may
-//   need half a minute to open its port;
+//   may need half a minute to open its port;
 // - 10 s after corosync's end, if the others needed this node;
 // - never after another end of corosync: the node then knows nothing of the cluster's quorum.
 //

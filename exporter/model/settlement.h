@@ -27,7 +27,7 @@ namespace corosync_exporter::model {
 // From when on an unsettled membership is worth a word. Each reader needs another limit:
 //
 // - The record, after a second: a reset may come at any time, and quorum must not count as held
-// then.
+//   then.
 // - The events about a sync, after two: a sync usually takes milliseconds.
 // - The page, after token, consensus and a quorum device's wait (View::is_overdue): only then is it
 //   no ordinary change.

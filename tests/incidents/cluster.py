@@ -199,7 +199,7 @@ class Cluster:
     # --- the page ---
 
     def page(self, id):
-        """{series: value} of the families that the rules about quorum and resets read, now and in 327f6bc."""
+        """{series: value} of the families that the rules about quorum and resets read, in any release."""
         node = self.nodes[id]
         page = dict(self._kept(node, node.exporter))
         page |= dict(self._present(node, node.exporter)) if node.ring else {}

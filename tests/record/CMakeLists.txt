@@ -19,4 +19,4 @@ target_include_directories(record_tests PRIVATE ../unit)
 target_compile_definitions(record_tests PRIVATE
   PROJECT_DIRECTORY="${PROJECT_SOURCE_DIR}"
   VERSION_1_DIRECTORY="${CMAKE_CURRENT_SOURCE_DIR}/version-1"
-  WRITTEN_BY_327F6BC="${CMAKE_CURRENT_SOURCE_DIR}/327f6bc")
+  VERSION_1_CLUSTER_DIRECTORY="${CMAKE_CURRENT_SOURCE_DIR}/version-1-cluster")

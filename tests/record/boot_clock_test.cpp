@@ -33,7 +33,7 @@ TEST(BootClockTest, ABootReadsAsIfItsClockHadBeenRight) {
     Script script;
     script.start().tell(ChangeKind::quorum_lost).wait(wrong_by).reset("b");
     script.tell(ChangeKind::reload_failed).stop().start().add(Sample{}).step(-wrong_by);
-    return script.add(script.resets());  // as 327f6bc wrote heads: not corrected
+    return script.add(script.resets());  // a head whose times are not corrected
   };
   const auto without_step = [](const Script& script) {
     std::string report = report_of(script.entries());

@@ -79,7 +79,7 @@ class Script {
   }
   Script& stop() { return tell(ChangeKind::exporter_stopped); }
 
-  // Boots again, and finds the reset. Like 327f6bc, it does not store the incident.
+  // Boots again, and finds the reset. It stores no incident, which is optional in format 1.
   Script& reset(std::string id) {
     const Stamp last = entries_.back().stamp;
     wait(90s).boot(std::move(id));

@@ -26,9 +26,10 @@ TEST(FormatTest, ARecordOfVersion1OpensWhole) {
   EXPECT_EQ(found.gaps, 0);
 }
 
-// That release wrote it on a real cluster: a reboot, a sync that got stuck, a cut and a reset.
-TEST(FormatTest, ARecordOfTheRelease327f6bcLosesNothing) {
-  const std::filesystem::path directory{WRITTEN_BY_327F6BC};
+// The first release with a record wrote it on a real cluster: a reboot, a sync that got stuck, a
+// cut and a reset.
+TEST(FormatTest, ARealRecordOfVersion1LosesNothing) {
+  const std::filesystem::path directory{VERSION_1_CLUSTER_DIRECTORY};
   const Found found = found_in(directory);
   EXPECT_EQ(text_of(found.entries),
             content_of(directory / "record-00000001.jsonl") +

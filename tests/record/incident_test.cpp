@@ -17,7 +17,7 @@ TEST(IncidentTest, GoesOnWhileEachResetComesWithinAnHourOfTheNext) {
   const Reset first = script.resets().newest.value();
   EXPECT_EQ(in_a_row_of(script.wait(58min).add(Sample{}).reset("c")), 2);
   EXPECT_EQ(in_a_row_of(script.stop().boot("d").start().wait(58min).add(Sample{}).reset("e")), 3);
-  EXPECT_EQ(in_a_row_of(script.add(script.resets())), 3) << "the head of a file of 327f6bc";
+  EXPECT_EQ(in_a_row_of(script.add(script.resets())), 3) << "a head without the incident";
   EXPECT_EQ(replayed(script).resets().incident.value().first, first);
   EXPECT_EQ(in_a_row_of(script.wait(59min).add(Sample{}).reset("f")), 1);
 }
