@@ -91,6 +91,45 @@ tests:
         exp_samples:
           - {labels: '{instance="a:1"}', value: 67}
 
+  # At the second evaluation without quorum, the loss is 104 s old in east, and 105 s in west.
+  - name: a loses quorum at 61 s and c at 60 s, and their peers b and d do not answer from 150 s on
+    interval: 15s
+    input_series:
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x20}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x20}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster="east", cluster_name="east", node_id="1", node="node1"}', values: 1x20}
+      - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x4 0x15}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x4 14+15x15}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x9 0x10}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x9 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster="east", cluster_name="east", node_id="2", node="node2"}', values: 1x9 stale}
+      - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x9 stale}
+      - {series: 'up{job="corosync", instance="c:1", cluster="west"}', values: 1x20}
+      - {series: 'corosync_up{job="corosync", instance="c:1", cluster="west"}', values: 1x20}
+      - {series: 'corosync_local_node_info{job="corosync", instance="c:1", cluster="west", cluster_name="west", node_id="1", node="node1"}', values: 1x20}
+      - {series: 'corosync_quorate{job="corosync", instance="c:1", cluster="west"}', values: 1x4 0x15}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="c:1", cluster="west"}', values: 0x4 15+15x15}
+      - {series: 'up{job="corosync", instance="d:1", cluster="west"}', values: 1x9 0x10}
+      - {series: 'corosync_up{job="corosync", instance="d:1", cluster="west"}', values: 1x9 stale}
+      - {series: 'corosync_local_node_info{job="corosync", instance="d:1", cluster="west", cluster_name="west", node_id="2", node="node2"}', values: 1x9 stale}
+      - {series: 'corosync_quorate{job="corosync", instance="d:1", cluster="west"}', values: 1x9 stale}
+    promql_expr_test:
+      - expr: sum by (cluster) (job_cluster:corosync_outage:proven)
+        eval_time: 2m30s
+        exp_samples:
+          - {labels: '{cluster="east"}', value: 0}
+          - {labels: '{cluster="west"}', value: 0}
+      - expr: sum by (cluster) (job_cluster:corosync_outage:proven)
+        eval_time: 2m45s
+        exp_samples:
+          - {labels: '{cluster="east"}', value: 1}
+          - {labels: '{cluster="west"}', value: 0}
+      - expr: sum by (cluster) (job_cluster:corosync_outage:proven)
+        eval_time: 3m30s
+        exp_samples:
+          - {labels: '{cluster="east"}', value: 1}
+          - {labels: '{cluster="west"}', value: 1}
+
   - name: no exporter answers from 75 s on
     interval: 15s
     input_series:
