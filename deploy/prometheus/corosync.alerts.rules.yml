@@ -13,11 +13,10 @@
 # - After a restart, Prometheus shows series that have ended for five more minutes. `topk by (job, instance)`,
 #   `max by (job, instance)` and the times of the samples keep a rule right then.
 # - A ruler may add a label to all that it records. So a match of a recorded series with any other has `on`.
-# - In vmalert, a rule sees only what the previous evaluation recorded. So each page has a shortcut past its chain
-#   of rules. In Prometheus, the shortcut changes nothing.
 # - `1 + 0 * x` is 1 wherever x exists. VictoriaMetrics's sgn(x) also gives a result where x has ended.
-# - A series `…:open` remembers a fault through its own last value, also across a restart. It ends with one 0.
 # - reReplaceAll adds the exporter's default port to a link if `instance` has none.
+#
+# docs/alert-design.md explains the alerts on a loss of quorum, the series `…:open`, the shortcuts and the constants.
 groups:
   - name: corosync-quorum
     rules:
