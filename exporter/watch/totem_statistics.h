@@ -3,8 +3,8 @@
 // rows in this order, StatisticsReader puts them into the model, and ClearedCounters lets the
 // counters go on after they were cleared.
 //
-// Constant. The keys are those of corosync's exec/stats.c. A new one is read with no further code,
-// so try it on each version of corosync (cmap_reader.h).
+// Constant. The keys are those of corosync's exec/stats.c. Reading some keys has crashed corosync
+// (cmap_reader.h), so try a new one on each version.
 #pragma once
 
 #include <array>
