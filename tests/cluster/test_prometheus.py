@@ -14,6 +14,7 @@ from prometheus import WithPrometheus
 from waiting import wait_until
 
 README = (pathlib.Path(__file__).resolve().parents[2] / 'README.md').read_text(encoding='utf-8')
+SAMPLE, ALERT = (re.search(rf'(?s)```{kind}\n(.*?)\n```', README)[1] for kind in ('text', 'promql'))
 
 CONF = '''
 global:
@@ -49,17 +50,35 @@ class PrometheusTest(WithPrometheus, case.ClusterCase):
                    'corosync_up is 0, and corosync_quorate is absent')
 
     def test_the_readme_shows_real_metrics_and_an_alert_that_works(self):
-        shown, alert = (re.search(rf'(?s)```{kind}\n(.*?)\n```', README)[1] for kind in ('text', 'promql'))
-        exporter = self.start_connected_exporter(1)
-        self.start_prometheus(CONF.format(port=exporter.port))
-        wait_until(lambda: self.query('corosync_quorate') == [1], 30, 'Prometheus has the verdict')
-        self.assertEqual(self.query(alert), [])
+        exporter = self.watch_calm_cluster()
 
         self.lab.kill(2)
         self.lab.kill(3)
 
-        wait_until(lambda: self.query(alert), 30 + case.RETURN_SECONDS, 'the alert has a result')
-        self.assertEqual(set(shown.splitlines()) - set(exporter.page().text.splitlines()), set())
+        wait_until(lambda: self.query(ALERT), 30 + case.RETURN_SECONDS, 'the alert has a result')
+        self.assertEqual(set(SAMPLE.splitlines()) - set(exporter.page().text.splitlines()), set())
+
+    def test_the_alert_of_the_readme_fires_when_corosync_is_killed_on_all_nodes(self):
+        self.watch_calm_cluster()
+
+        for node in (1, 2, 3):  # so node 1 never sees a loss of quorum
+            self.lab.kill(node, wait=node == 1)
+
+        wait_until(lambda: self.query(ALERT), case.RETURN_SECONDS, 'the alert has a result')
+
+    def test_the_alert_of_the_readme_fires_when_corosync_hangs(self):
+        self.watch_calm_cluster()
+
+        self.lab.freeze(1)
+
+        wait_until(lambda: self.query(ALERT), 15 + case.RETURN_SECONDS, 'the alert has a result')
+
+    def watch_calm_cluster(self):
+        exporter = self.start_connected_exporter(1)
+        self.start_prometheus(CONF.format(port=exporter.port))
+        wait_until(lambda: self.query('corosync_quorate') == [1], 30, 'Prometheus has the verdict')
+        self.assertEqual(self.query(ALERT), [])
+        return exporter
 
 
 if __name__ == '__main__':
