@@ -381,3 +381,31 @@ tests:
           - {labels: '{instance="a:1"}', value: 1}
           - {labels: '{instance="b:1"}', value: 1}
           - {labels: '{instance="c:1", resets="1"}', value: 1}
+
+  # No alert about its quorum fires: the loss is too short for one, and the new exporter has not seen it.
+  - name: a node is fenced 20 s after its loss of quorum, and is back with quorum after five minutes
+    interval: 1m
+    input_series:
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x3 0x3 1x20}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x3 stale _x3 1x20}
+      - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x2 0 stale _x3 1x20}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0x2 20 stale _x3 0x20}
+      - {series: 'corosync_quorum_losses_total{job="corosync", instance="a:1", cluster="east"}', values: 0x2 1 stale _x3 0x20}
+      - {series: 'corosync_quorum_lost_since_start{job="corosync", instance="a:1", cluster="east"}', values: 0x2 1 stale _x3 0x20}
+      - {series: 'corosync_quorum_last_change_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x3 160 stale _x3 470x20}
+      - {series: 'corosync_exporter_time_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0+60x3 stale _x3 480+60x20}
+      - {series: 'corosync_host_last_reset_timestamp_seconds{job="corosync", instance="a:1", cluster="east", quorum="lost"}', values: _x8 180x20}
+      - {series: 'corosync_host_last_reset_detected_timestamp_seconds{job="corosync", instance="a:1", cluster="east"}', values: _x8 465x20}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x28}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x28}
+      - {series: 'corosync_nodes{job="corosync", instance="b:1", cluster="east"}', values: 3x28}
+      - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="east"}', values: 1x28}
+      - {series: 'corosync_quorum_at_risk{job="corosync", instance="b:1", cluster="east"}', values: 0x2 1x4 0x20}
+      - {series: 'corosync_node_member{job="corosync", instance="b:1", cluster="east", node_id="1", node="node1"}', values: 1x2 0x4 1x20}
+    promql_expr_test:
+      - expr: group by (alertname, severity) (count_over_time(ALERTS{alertstate="firing"}[20m]))
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="CorosyncQuorumAtRisk", severity="warning"}', value: 1}
+          - {labels: '{alertname="CorosyncMemberMissing", severity="warning"}', value: 1}
+          - {labels: '{alertname="CorosyncHostReset", severity="warning"}', value: 1}
