@@ -112,7 +112,7 @@ function(find_source result library variable file)
   endif()
   set(${result} "${directory}" PARENT_SCOPE)
 endfunction()
-set(see_the_manual "See \"Build from source\" in docs/install.md.")
+set(see_the_manual "See docs/build.md.")
 include(exporter/web/civetweb.cmake)
 include(exporter/exposition/prometheus-cpp.cmake)
 

@@ -21,7 +21,7 @@ services:
     build: ..
     image: corosync-exporter
     # The user with access to corosync. It has no other rights, but corosync lets it do everything that root may
-    # do: see docs/install.md.
+    # do: see docs/access.md.
     user: "${COROSYNC_EXPORTER_UID:-10056}:${COROSYNC_EXPORTER_UID:-10056}"
     ipc: host # corosync answers through the host's /dev/shm
     command:

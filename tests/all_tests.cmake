@@ -7,6 +7,8 @@ add_check(metrics_documented metrics-documented ${PROJECT_SOURCE_DIR}/docs/metri
 add_check(status_schema_notices_faults status-schema ${schema} --self-test)
 add_check(links links ${PROJECT_SOURCE_DIR})
 add_check(links_notice_faults links --self-test)
+add_test(NAME documents COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/readme/test_documents.py)
+set_tests_properties(documents PROPERTIES LABELS static SKIP_RETURN_CODE ${skipped} TIMEOUT 120)
 add_check(snippets snippets ${PROJECT_SOURCE_DIR})
 add_check(snippets_notice_faults snippets ${PROJECT_SOURCE_DIR} --self-test)
 add_check(versions_sort version ${PROJECT_SOURCE_DIR})

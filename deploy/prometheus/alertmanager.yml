@@ -63,7 +63,7 @@ inhibit_rules:
       - alertname=~"CorosyncQuorumAtRisk|CorosyncMemberMissing|CorosyncLinkDown|CorosyncLastLink|CorosyncExpectedVotesDiffer|CorosyncConfigVersionsDiffer|CorosyncConfigsDiffer"
     equal: [job, cluster]
 
-  # A reset that the alert of the cluster has not told has the label `resets`, and is notified.
+  # A reset that the alert of the cluster does not cover has the label `resets`, and is notified.
   - source_matchers: ['alertname="CorosyncClusterReset"', 'cluster!=""']
     target_matchers: ['alertname="CorosyncHostReset"', 'resets=""']
     equal: [job, cluster, checksum]

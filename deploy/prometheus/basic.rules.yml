@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 # Basic alerts. Load this file instead of corosync.recording.rules.yml and corosync.alerts.rules.yml, never beside them.
 #
-# Each expression reads only the exporter's metrics. Grafana's defaults do not fit them: see "Alerts in Grafana" in README.md.
+# Each expression reads only the exporter's metrics. Grafana's defaults do not fit them: see docs/basic-alerts.md.
 # Grafana tells alerts apart by the metric's name, too. `0 +` removes it where it would change.
 # reReplaceAll adds the exporter's default port to a link if `instance` has none.
-# Where two rules have one name, the label `scope` tells them apart. README.md states the limits.
+# Where two rules have one name, the label `scope` tells them apart. That document states the limits.
 # If two clusters in one job have the same name in corosync.conf, give their targets the label `cluster`.
 groups:
   - name: corosync-basic
@@ -84,7 +84,7 @@ groups:
               corosync_local_node_info / ignoring (cluster_name, node_id, node) group_left () (corosync_nodes and corosync_down_seconds > 15)
             ) > 0.501
           )[5m:15s]) < 200
-          # Quorum is back, and CorosyncQuorumLost has not told the loss. After 200 s, it always has.
+          # Quorum is back, and CorosyncQuorumLost has not fired for the loss. After 200 s, it always has.
           and on (job, cluster, cluster_name) (corosync_local_node_info and on (job, instance) corosync_quorate == 1)
           unless on (job, cluster, cluster_name)
           (corosync_local_node_info and on (job, instance) max_over_time(corosync_quorum_overdue_seconds[15m]) > 30)

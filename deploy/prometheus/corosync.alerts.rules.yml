@@ -179,7 +179,7 @@ groups:
           * on (job, instance) group_left (cluster, checksum, node_id, node) topk by (job, instance) (1, instance:corosync_target:info)
           unless on (job, cluster, checksum) max_over_time(job_cluster:corosync_outage:open[90s]) == 1
 
-      # The same time, from the page for that node until it has quorum.
+      # The same time, from the alert for that node until it has quorum.
       - record: instance:corosync_long_loss:open
         expr: |
           # Another node has had quorum since, or the alert of the cluster has had time to fire, and has not.
@@ -604,7 +604,7 @@ groups:
             Check that all services run, then read /api/v1/report on each exporter.
           runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncclusterreset"
 
-      # Resets that this alert has not told, but would inhibit: they came later, or ended ten minutes later.
+      # Resets that this alert does not cover, but would inhibit: they came later, or ended ten minutes later.
       - record: instance:corosync_host_reset:untold
         expr: |
           group by (job, instance) (

@@ -26,12 +26,11 @@ constexpr auto table = std::to_array<Check>({
     {.name = "restart_changes",
      .severity = Severity::warning,
      .find = restart_changes,
-     .finds =
-         "After a restart, this node would run with other settings than it does now, and "
-         "perhaps stay alone. [The file differs from what is in force](#the-file-on-the-disk), "
-         "or a name in it has another address now.",
+     .finds = "After a restart, this node would run with other settings than it does now, and "
+              "perhaps stay alone. [The file differs from the running "
+              "configuration](corosync-conf.md), or a name in it has another address now.",
      .remedy = "Undo the change and reload, or [apply "
-               "it](maintenance.md#a-restart-that-applies-a-setting) as the finding says.",
+               "it](may-stop.md#a-restart-that-applies-a-setting) as the finding says.",
      .source = "`remove_ro_entries` in corosync's `exec/cfg.c`"},
     {.name = "node_listed_twice",
      .severity = Severity::warning,
@@ -88,7 +87,8 @@ constexpr auto table = std::to_array<Check>({
               "the device's `timeout` if that is longer. With corosync's defaults and a watchdog "
               "of 60 s, this warning begins at 29 nodes.",
      .remedy = "Lower the timeout that the finding names. From pve-cluster 9.1.0 on, Proxmox VE "
-               "creates clusters with `token_coefficient: 125`.",
+               "creates clusters with `token_coefficient: 125`. If your Proxmox VE cluster has no "
+               "HA resources, no watchdog resets its nodes, so you may set the flag to 0.",
      .source = "Proxmox VE Administration Guide, \"Changing the Token Coefficient\""},
     {.name = "consensus_too_short",
      .severity = Severity::warning,
@@ -176,12 +176,14 @@ constexpr auto table = std::to_array<Check>({
     {.name = "not_encrypted",
      .severity = Severity::info,
      .find = not_encrypted,
-     .finds = "The traffic between the nodes is not encrypted.",
+     .finds = "The traffic between the nodes is not encrypted. Change that before you upgrade to a "
+              "corosync newer than 3.1.10: by default, corosync's main branch refuses to start "
+              "without encryption, or with the transports `udp` and `udpu`.",
      .remedy = "Create a key with corosync-keygen, copy it to all nodes, and set `crypto_cipher` "
                "and `crypto_hash`. Corosync 3 encrypts only with the transport `knet`. If you use "
                "another transport, switch to `knet`; then [test the file and restart the whole "
                "cluster](runbook.md#restarts).",
-     .source = "corosync.conf(5)"},
+     .source = "corosync.conf(5); corosync's `exec/totemconfig.c`"},
 });
 static_assert(std::ranges::is_sorted(table, {}, &Check::severity));
 

@@ -5,7 +5,11 @@
 // So `after_loading` remembers the values from before a reload, and `corrected` overrules them with
 // what can be observed. A corrected state is never remembered, so no observation outlasts the next.
 //
-// Where neither helps, `keys` has a guess, and `unproven` names it. A guess may keep a warning
+// A reload can delete a few keys from cmap, but cannot set them again (`refused_by_reloads`). So
+// after two reloads that it has not seen, an exporter cannot tell a line that was put back from a
+// new one.
+//
+// Where nothing helps, `keys` has a guess, and `unproven` names it. A guess may keep a warning
 // away. But it is never a claim of encryption, and may-stop gives a note for it.
 //
 // Pure. Threads: a plain value, for one run of corosync.

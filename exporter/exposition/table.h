@@ -163,9 +163,9 @@ inline constexpr auto cluster_table = std::to_array<Description>({
      .lifetime = Lifetime::kept,
      .help = "How long this node has lacked quorum although it should have it; 0 while quorate.",
      .more = "It counts from the moment when a running corosync loses quorum. After a start of "
-             "corosync or the exporter, it counts only after 90 s. If this node's corosync ends, "
-             "and the other nodes needed its vote for quorum, it counts after 10 s. Otherwise it "
-             "is absent."},
+             "corosync or the exporter without quorum, it is absent for 96 s, and then counts on "
+             "from 6. If this node's corosync ends, and the other nodes needed its vote for "
+             "quorum, it counts after 10 s. Otherwise it is absent."},
     {.name = "corosync_quorum_lost_since_start",
      .lifetime = Lifetime::present,
      .help =
@@ -488,7 +488,7 @@ inline constexpr auto totem_table = std::to_array<Description>({
          "Checksum of the active configuration; nodes with the same configuration have the same.",
      .more = "It covers `totem`, `nodelist` and `quorum`, without secrets and the settings of "
              "single nodes. Order, written defaults and unused settings do not matter. It is "
-             "absent while [a setting is unknown](checks.md#after-a-reload)."},
+             "absent while [a setting is unknown](corosync-conf.md#after-a-reload)."},
     {.name = "corosync_config_last_reload_successful",
      .lifetime = Lifetime::reading,
      .help = "Whether corosync could apply corosync.conf when it last reloaded it.",
@@ -501,8 +501,8 @@ inline constexpr auto totem_table = std::to_array<Description>({
     {.name = "corosync_ipc_connections",
      .lifetime = Lifetime::reading,
      .help = "Open connections of clients to corosync.",
-     .more = "The exporter itself has up to six. Meaningless after someone set `stats.clear.ipc`, "
-             "because corosync then counts down from 0.",
+     .more = "The exporter itself has up to six, or seven before corosync 3.1. Meaningless after "
+             "someone set `stats.clear.ipc`, because corosync then counts down from 0.",
      .key = "stats.ipcs.global.active"},
     {.name = "corosync_ipc_closed_total",
      .lifetime = Lifetime::reading,
@@ -514,7 +514,7 @@ inline constexpr auto totem_table = std::to_array<Description>({
      .help =
          "Messages that corosync holds for clients of that name, because they do not read them.",
      .more = "Only the eight longest queues of clients of CPG, from corosync 3.1.7 on, and [only "
-             "while one is behind](configuration.md#clients-of-corosync).",
+             "while one is behind](clients.md#the-risk-to-corosync).",
      .key = "stats.ipcs.…queued"},
     {.name = "corosync_ipc_clients",
      .labels = "service",
@@ -550,8 +550,8 @@ inline constexpr auto record_table = std::to_array<Description>({
              "softdog cannot tell."},
     {.name = "corosync_host_resets_in_a_row",
      .lifetime = Lifetime::kept,
-     .help = "The newest reset of this machine, and those before it that each came within an hour "
-             "of the next."},
+     .help = "Number of resets of this machine in a row: the newest one, and those before it that "
+             "each came within an hour of the next."},
     {.name = "corosync_exporter_storage_up",
      .lifetime = Lifetime::kept,
      .help = "Whether the last write and sync of the record succeeded.",

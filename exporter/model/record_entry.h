@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The entries of the record, which outlives the exporter and the machine, and how a state yields
-// them. record/ stores them; docs/record.md describes their format. Plain values, pure functions.
+// them. record/ stores them; docs/record-format.md describes them. Plain values, pure functions.
 #pragma once
 
 #include <array>

@@ -13,6 +13,11 @@
 // A token passes each member, so a settled membership has no dead one. A node that is alone gets
 // its own token. Without a quorum provider there is no verdict, and nothing is ever known.
 //
+// Corosync counts no end for a recovery that it gives up ("FAILED TO RECEIVE"), so to an exporter
+// that starts later, that recovery still seems open. A merge detect ends the doubt within seconds
+// on the node that leads the ring, and with two nodes. Elsewhere it takes the next ring, or
+// fail_recv_const tokens; --once and --may-stop do not wait that long.
+//
 // Pure: the time is an argument. One value for each connection to corosync; View evaluates it.
 #pragma once
 

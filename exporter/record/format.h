@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The lines of the record: one JSON object each, as docs/record.md describes them. Pure.
+// The lines of the record: one JSON object each, as docs/record-format.md describes them. Pure.
 //
 // What a release has written must open in every later one. So only add kinds and fields; any other
 // change needs a new version, and decode must go on reading this one (tests/record/version-1).

@@ -10,7 +10,7 @@
 // - only the keys of one process at a time, if that has opened and closed nothing for `quiet`;
 // - only those of CPG, and only once.
 //
-// docs/configuration.md states the risk that remains.
+// docs/clients.md states the risk that remains.
 //
 // Threads: the collector's; it waits for corosync.
 // Errors: CorosyncError, CancelledError.

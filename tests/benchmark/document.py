@@ -24,6 +24,8 @@ class Origin:
     def now(repository):
         # Not the commit, because a reader of the package cannot look that up.
         version = re.search(r'project\([^)]*VERSION (\d[.\d]*)', (repository / 'CMakeLists.txt').read_text())[1]
+        if f'## {version} (unreleased)' in (repository / 'CHANGELOG.md').read_text():
+            version += ' (unreleased)'
         processor = re.search(r'^model name\s*: (.*)|\Z', pathlib.Path('/proc/cpuinfo').read_text(), re.MULTILINE)[1]
         return Origin(
             f'{datetime.datetime.now(datetime.timezone.utc):%Y-%m-%d}',

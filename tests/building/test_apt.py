@@ -53,11 +53,10 @@ class Case(unittest.TestCase):
 class WithoutAptTest(Case):
     def test_each_command_points_to_the_manual_at_once(self):
         path = path_without(self.work / 'bin', 'apt-get', 'sudo')
-        self.assertIn('\n## Build from source\n', (ROOT / 'docs' / 'install.md').read_text())
         for script in ('deploy/quickstart', 'tests/run', 'deploy/deb', 'deploy/civetweb'):
             done = run(self.clone / script, env={'PATH': path})
             self.assertEqual(done.returncode, 1, script)
-            self.assertRegex(done.stdout, r'\A\w+: this system has no apt: see "Build from source" in \S+\n\Z')
+            self.assertRegex(done.stdout, r'\A\w+: this system has no apt: see docs/build\.md\n\Z')
 
 
 class LikeUbuntuTest(Case):

@@ -78,7 +78,7 @@ class ConfigureTest(unittest.TestCase):
 
     def test_the_last_lines_say_what_is_missing_without_the_sources(self):
         last = ' '.join(self.said.splitlines()[-6:])
-        for words in ('no HTTPS', 'deploy/civetweb', 'COROSYNC_EXPORTER_CIVETWEB_SOURCE', '"Build from source"'):
+        for words in ('no HTTPS', 'deploy/civetweb', 'COROSYNC_EXPORTER_CIVETWEB_SOURCE', 'docs/build.md'):
             self.assertIn(words, last)
 
     def test_variables_name_the_sources(self):

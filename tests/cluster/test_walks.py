@@ -82,7 +82,7 @@ class WalkTest(case.ClusterCase):
                 finding['check']: finding['advice'] for finding in found}
         said = [wait_until(lambda: of(watcher), case.READ_SECONDS, f'node {watcher.node} finds "{words}"')
                 for watcher in self.watching()]
-        # A new exporter may take a new line for one that cmap has lost; see docs/checks.md.
+        # A new exporter may take a new line for one that cmap has lost; see docs/corosync-conf.md.
         late = [] if words == 'netmtu' or self.admin.has_lost_lines else [self.once(1)]
         self.assert_one_checksum(late + [watcher.fresh_page() for watcher in self.watching()], is_known=False)
         # Without knet, only a node itself may know that its name had another address.
@@ -110,7 +110,7 @@ class WalkTest(case.ClusterCase):
         # Only the file shows a line that cmap has lost.
         flags = chance.choice([[], [f'--corosync.config-file={copy}']]
                               + [['--corosync.config-file=']] * (not self.admin.has_lost_lines))
-        # docs/checks.md names what an exporter cannot observe if it starts after a reload.
+        # docs/corosync-conf.md names what an exporter cannot observe if it starts after a reload.
         is_known = conf.totem.get('link_mode') != 'active' and conf.interfaces.get(0, {}).get('ttl') != 2
 
         def is_silent():

@@ -325,7 +325,7 @@ class Administrator:
                                    for peer in self.lab.reachable(node).values() for link in self.conf.links),
                        lab.SETTLE_SECONDS, 'all links are up', pause=0.25)
         if self.conf.has_device and any('totem.cluster_name' not in self.lab.cmap(node) for node in self.conf.nodes):
-            self.start_cluster(self.conf)  # the device does not start without that line; see docs/checks.md
+            self.start_cluster(self.conf)  # the device does not start without that line; see docs/corosync-conf.md
         elif self.conf.has_device:
             self.device.start_arbiter()
             self.device.start_voting(2 * qdevice.VOTE_SECONDS, self.conf.nodes)

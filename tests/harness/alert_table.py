@@ -2,13 +2,14 @@
 """Writes docs/alert-matrix.md: the alerts that each fault raises, and their times."""
 
 import datetime
+import os
 import pathlib
 import re
 
 FILE = pathlib.Path(__file__).resolve().parents[2] / 'docs' / 'alert-matrix.md'
 
 _HEAD = '''\
-# Which fault raises which alert
+# Which alerts fire for which fault
 
 The table lists the notifications that each fault causes. The number after an alert is the time from the first step of the fault to the notification, [in seconds](alert-time.md).
 It comes from a single run, so yours may differ by a scrape and an evaluation. The names of the alerts are shown without their prefix `Corosync`.
@@ -30,14 +31,14 @@ tests/run -R cluster_alerts    # installs the packages, and builds the program
 UPDATE_GOLDEN=1 setarch -R tests/cluster/long_alerts.py
 ```
 
-Measured on {date} with this command.
+Measured on {date} with this command, on {cores} cores.
 '''
 
 
 def page(faults, outcomes):
     """The page with the alerts of the faults, and the times from `outcomes`: {fault's name: Outcome}."""
     rows = ''.join(_row(fault, outcomes[fault.name].told if fault.name in outcomes else {}) for fault in faults)
-    return _HEAD + rows + _FOOT.format(date=datetime.date.today())
+    return _HEAD + rows + _FOOT.format(date=datetime.date.today(), cores=os.cpu_count())
 
 
 def without_times(text):

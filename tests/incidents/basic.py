@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Holds the basic alerts against what was true, and against the full rules.
 
-deploy/prometheus/README.md states these promises and their exceptions.
+docs/basic-alerts.md states these promises and their exceptions.
 """
 
 import stories

@@ -93,7 +93,7 @@ class Judge:
                 yield f'no {" or ".join(names)} for {span}'
 
     def expect_outage_page(self, span, names, seconds, intervals):
-        """If the agents die with all nodes, only the FAQ's rule for a named cluster notices it."""
+        """If the agents die with all nodes, only the rule in docs/integrations.md notices it."""
         seen = self.seconds(Span(span.start, min(span.end, self._after(span.start, seconds, intervals))))
         if not self.incident.is_pushed or all(second.watched for second in seen):
             yield from self.expect_page(span, names, seconds, intervals)

@@ -13,7 +13,7 @@ from waiting import wait_until
 
 class PrefixTest(MachineCase):
     def test_they_work_from_usr_local_and_from_a_private_home(self):
-        manual = (machine.ROOT / 'docs' / 'install.md').read_text()
+        manual = (machine.ROOT / 'docs' / 'build.md').read_text()
         commands = re.search(r'```sh\n(cp "\$PREFIX".*?)```', manual, re.DOTALL)[1]
         self.run_in('install', '-d', '-m', '700', '/home/a user')
         for port, prefix in enumerate(('/usr/local', '/home/a user/.local'), 9998):

@@ -1,12 +1,14 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Follows the section "Install" of README.md, with its own commands, YAML and addresses. The tests build on each other.
+"""Follows the manual with its own commands, YAML and addresses: one node by hand, the playbook, and the way to an
+e-mail. The tests build on each other.
 
 The nodes and Debian's Prometheus are booted systems of SUITE. This machine has the clone.
 
 Usage: long_install.py SUITE [UNITTEST-ARGUMENT...]
 """
 
+import mailbox
 import os
 import pathlib
 import re
@@ -21,14 +23,20 @@ import unittest
 
 sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / name) for name in ('harness', 'package', 'ansible')]
 
+import certificates
 import machine
 from network import ADDRESSES, NODES, Network
 from waiting import wait_until
 
 CONFIG = '/etc/prometheus/prometheus.yml'
-README = (machine.ROOT / 'README.md').read_text()
-BY_HAND, FLEET = re.search(r'(?s)\n### One node by hand\n(.*)\n### A fleet with Ansible\n(.*?)\n## ', README).groups()
-STEPS = re.split(r'(?m)^\d\. ', BY_HAND)[1:]
+MAILS = '/tmp/mails'
+README, FLEET, NOTIFIED = ((machine.ROOT / name).read_text()
+                           for name in ('README.md', 'docs/ansible.md', 'docs/notifications.md'))
+
+
+def steps(text):
+    """The numbered steps before the next heading."""
+    return re.split(r'(?m)^\d\. ', text.partition('\n## ')[0])[1:]
 
 
 def block(text, language):
@@ -46,7 +54,7 @@ class InstallTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        cls.network = Network(cls.work, cls.suite)
+        cls.network = Network(cls.work, cls.suite, on_monitor=['prometheus-alertmanager', 'python3-aiosmtpd'])
         cls.addClassCleanup(cls.network.down)
         cls.node, cls.monitor = cls.network.machines['node1'], cls.network.monitor
         cls.monitor.run('systemctl', 'restart', 'prometheus')  # its links get the new name of its host
@@ -100,7 +108,7 @@ class InstallTest(unittest.TestCase):
                       if target['labels']['job'] == 'corosync')
 
     def test_1_by_hand_up_to_an_alert_its_runbook_and_its_end(self):
-        build, install, configure, trial = STEPS
+        build, install, configure, trial = steps(README.partition('\n## One node by hand\n')[2])
         self.assert_succeeds(block(build, 'sh'))
 
         self.node.run('bash', '-ec', block(install, 'sh'))
@@ -150,6 +158,41 @@ class InstallTest(unittest.TestCase):
         self.assertEqual({group['file'] for group in self.network.prometheus('rules')['groups']},
                          {f'/etc/prometheus/corosync/corosync.{name}.rules.yml' for name in ('recording', 'alerts')})
         self.assertEqual(self.firing(), [])
+
+    def start_mail_server(self, host, port, user, password):
+        authority = certificates.Authority(self.work / 'authority')
+        own = authority.issue('mail', names=[host])
+        shutil.copy(authority.certificate, self.monitor.path('/usr/local/share/ca-certificates'))
+        self.monitor.run('bash', '-ec', f'update-ca-certificates; echo 127.0.0.1 {host} >>/etc/hosts')
+        files = [pathlib.Path(__file__).with_name('mail_server.py'), own.certificate, own.key]
+        self.monitor.run('systemd-run', 'python3', *map(self.monitor.give, files), port, user, password, MAILS)
+        wait_until(lambda: self.monitor.read('ss', '-Hltn', f'sport = {port}'), 30, 'the mail server listens')
+
+    def wait_for_mail(self, address, subject, seconds):
+        def has_arrived():
+            return any(mail['To'] == address and re.search(subject, mail['Subject'])
+                       for mail in mailbox.Maildir(self.monitor.path(MAILS)))
+        wait_until(has_arrived, seconds, f'{address} gets a mail about {subject}', pause=1)
+
+    def test_4_a_loss_of_quorum_sends_an_email(self):
+        install, copy, edit, reload = steps(NOTIFIED)
+        lines = block(edit, 'yaml')
+        settings = dict(re.findall(r'smtp_(\w+): (\S+)', lines))
+        on_call, team = re.findall(r'to: ([^,]+)', lines)
+        self.start_mail_server(*settings['smarthost'].split(':'), settings['auth_username'], settings['auth_password'])
+
+        self.monitor.run('bash', '-ec', *inline(install, 'apt '))
+        (theirs,), (ours,) = inline(copy, '/etc/'), inline(copy, 'deploy/')
+        self.monitor.path(theirs).write_text(
+            re.sub(r'(?m)^receivers:\n( .*\n)+', lambda _: lines, (machine.ROOT / ours).read_text()))
+        self.monitor.run('bash', '-ec', block(reload, 'sh'))
+        self.wait_for_mail(on_call, 'FIRING.*CorosyncTest', 60)
+
+        self.network.cut('node1')
+        self.wait_for_mail(on_call, 'FIRING.*CorosyncQuorumLost', 4 * 60)
+        self.wait_for_mail(team, 'FIRING.*CorosyncQuorumAtRisk', 4 * 60)
+        self.network.heal('node1')
+        self.wait_for_mail(on_call, 'RESOLVED.*CorosyncQuorumLost', 4 * 60)
 
 
 if __name__ == '__main__':

@@ -53,7 +53,7 @@ TEST(FormatTest, EachKindOfChangeIsDocumented) {
     return std::string{std::istreambuf_iterator<char>{file}, {}};
   };
   const std::string schema = text_in("/deploy/status.schema.json");
-  const std::string document = text_in("/docs/record.md");
+  const std::string document = text_in("/docs/record-format.md");
   for (int number = 0; number <= static_cast<int>(ChangeKind::entries_dropped); ++number) {
     const auto kind = static_cast<ChangeKind>(number);
     const std::string name{name_of(kind)};

@@ -41,15 +41,17 @@ std::string sections(Severity severity) {
   return text;
 }
 
-TEST(ChecksDocumentTest, EndsWithTheChecksOfTheTable) {
+TEST(ChecksDocumentTest, HasTheChecksOfTheTable) {
   constexpr std::string_view heading = "## Warnings\n";
   std::ostringstream file;
   file << std::ifstream{CHECKS_DOCUMENT}.rdbuf();
   const std::string document = file.str();
   const std::size_t begin = document.find(heading);
-  ASSERT_NE(begin, std::string::npos);
+  const std::size_t end = document.find("\n## Special cases\n", begin);
+  ASSERT_NE(end, std::string::npos);
   const std::string made = document.substr(0, begin + heading.size()) +
-                           sections(Severity::warning) + "\n## Advice\n" + sections(Severity::info);
+                           sections(Severity::warning) + "\n## Advice\n" +
+                           sections(Severity::info) + document.substr(end);
   if (std::getenv("UPDATE_GOLDEN") != nullptr) {
     std::ofstream{CHECKS_DOCUMENT} << made;
     GTEST_SKIP() << "written: " << CHECKS_DOCUMENT;
