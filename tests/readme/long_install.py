@@ -58,6 +58,8 @@ class InstallTest(unittest.TestCase):
         cls.addClassCleanup(cls.network.down)
         cls.node, cls.monitor = cls.network.machines['node1'], cls.network.monitor
         cls.monitor.run('systemctl', 'restart', 'prometheus')  # its links get the new name of its host
+        # Alertmanager does not start before its host has an address.
+        cls.monitor.run('sh', '-ec', 'systemctl reset-failed; systemctl restart prometheus-alertmanager')
         cls.corosyncs = cls.pids()
         (cls.work / 'deploy').symlink_to(machine.ROOT / 'deploy')
         (cls.work / 'ssh').write_text(

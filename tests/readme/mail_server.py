@@ -15,6 +15,6 @@ certificate, key, port, user, password, directory = sys.argv[1:]
 context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
 context.load_cert_chain(certificate, key)
 Controller(Mailbox(directory), hostname='127.0.0.1', port=int(port), tls_context=context, require_starttls=True,
-           auth_required=True,
+           auth_required=True, auth_exclude_mechanism=['LOGIN'],  # Alertmanager does not know its prompt
            auth_callback=lambda _, *given: given == (user.encode(), password.encode())).start()
 signal.pause()
