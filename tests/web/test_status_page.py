@@ -233,6 +233,12 @@ class RunbookTest(PageCase):
         wait_until(lambda: abs(self.top_of('corosyncdown')) < 60, 5, 'the section is visible')
         self.assert_no_fault()
 
+    def test_steps_show_the_numbers_by_which_the_text_names_them(self):
+        self.open_runbook(self.start_exporter(1))
+        markers = self.browser.evaluate(
+            '[...document.querySelectorAll("ol > li")].map(step => getComputedStyle(step).listStyleType)')
+        self.assertEqual(set(markers), {'decimal'})
+
     def test_it_fits_screens_and_phones(self):
         exporter = self.start_exporter(1)
         for width, height in ((1280, 900), (390, 844)):
