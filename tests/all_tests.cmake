@@ -24,7 +24,7 @@ add_check(compose_notices_faults compose ${PROJECT_SOURCE_DIR} $<TARGET_FILE:cor
 # These take long, or need more tools.
 set_tests_properties(format scripts_lint dashboards dashboards_notice_faults alerts alerts_notice_faults
   alerts_inhibited_notices_faults snippets_notice_faults compose PROPERTIES LABELS static_thorough)
-foreach(name IN ITEMS grafana_rules target_labels)
+foreach(name IN ITEMS grafana_rules latency target_labels)
   add_test(NAME ${name} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/prometheus/test_${name}.py)
   set_tests_properties(${name} PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
 endforeach()
@@ -33,7 +33,8 @@ set_tests_properties(rules_in_other_programs PROPERTIES LABELS long RUN_SERIAL O
 # A quick sample of seeded incidents, and a large one.
 add_test(NAME incidents COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/run)
 add_test(NAME incidents_many COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/run --seed 4 --seeds 24 --incidents 30)
-set_tests_properties(incidents PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
+add_test(NAME incidents_guest COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/test_guest.py)
+set_tests_properties(incidents incidents_guest PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
 set_tests_properties(incidents_many PROPERTIES LABELS long SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
 # Each rule needs a test that fails without it.
 add_check(alerts_have_tests alerts ${PROJECT_SOURCE_DIR} --self-test-rules)

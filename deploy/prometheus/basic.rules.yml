@@ -61,6 +61,13 @@ groups:
             or max_over_time(corosync_quorum_overdue_seconds[10m]) > 0
           )
           unless max_over_time(corosync_quorum_overdue_seconds[15m]) > 30
+          # Or that alert may have reached nobody, because scrapes of the cluster have failed, too.
+          or corosync_quorate == 1 and corosync_exporter_time_seconds - corosync_quorum_last_change_timestamp_seconds < 10 * 60
+          and max_over_time(corosync_quorum_overdue_seconds[15m]) > 30
+          and on (job, instance) (
+            corosync_cluster_info and on (job, cluster, cluster_name)
+            (last_over_time(corosync_cluster_info[1d]) and on (job, instance) min_over_time(up[15m]) == 0)
+          )
         labels:
           severity: warning
         annotations:

@@ -210,6 +210,18 @@ groups:
             Check its links with corosync-cfgtool -s. Do not lower its expected votes.
           runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncquorumlost
 
+      # Nodes for which either alert above fires, once a scrape of their cluster has failed. Notifications may fail, too.
+      - record: instance:corosync_loss:maybe_unheard
+        expr: |
+          group by (job, instance) (
+            (
+              instance:corosync_target:info and on (job, instance) instance:corosync_long_loss:open > 0
+              or instance:corosync_target:info and on (job, cluster, checksum) job_cluster:corosync_outage:open == 1
+            )
+            and on (job, cluster, checksum)
+            (instance:corosync_target:info and on (job, instance) (min_over_time(up[3m]) == 0 or instance:corosync_loss:maybe_unheard))
+          )
+
       # Quorum came back within the last ten minutes, and neither alert above has reported its loss.
       - alert: CorosyncQuorumLostBriefly
         expr: |
@@ -221,6 +233,16 @@ groups:
           )
           * on (job, instance) group_left (cluster, checksum, node_id, node) instance:corosync_target:info
           unless on (job, cluster, checksum) max_over_time(job_cluster:corosync_outage:open[15m]) == 1
+          # Or that alert may have reached nobody. If a reset has ended the loss, CorosyncHostReset reports it.
+          or (
+            corosync_exporter_time_seconds - corosync_quorum_last_change_timestamp_seconds < 10 * 60
+            and corosync_quorate == 1 and on (job, instance) last_over_time(instance:corosync_loss:maybe_unheard[15m])
+            unless (
+              corosync_quorum_lost_since_start == 0
+              and abs(corosync_exporter_time_seconds - corosync_host_last_reset_detected_timestamp_seconds) < 3600
+            )
+          )
+          * on (job, instance) group_left (cluster, checksum, node_id, node) instance:corosync_target:info
         keep_firing_for: 90s
         labels:
           severity: warning
@@ -943,6 +965,14 @@ groups:
           (
             corosync_link_latency_seconds > 0.002
             > 3 * (corosync_link_latency_seconds offset 1d or corosync_link_latency_seconds offset 1h)
+            # After a start, one slow ping dominates knet's mean, which then falls towards the true value. Wait while
+            # it heads below 2 ms. After 1000 pings, one of a second adds only 1 ms.
+            unless (
+              predict_linear(corosync_link_latency_seconds[3m], 20 * 60) < 0.002
+              unless on (job, instance, node_id, link)
+              # A target may replace the label `kind`. Of the four counters, the second largest is `ping` or `pong`.
+              quantile by (job, instance, node_id, link) (2 / 3, corosync_link_receive_packets_total) > 1000
+            )
           )
           * on (job, instance) group_left (cluster) instance:corosync_cluster:info
         for: 5m

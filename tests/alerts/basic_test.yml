@@ -9,6 +9,9 @@ tests:
     interval: 1m
     input_series:
       - {series: 'up{job="corosync", instance="a:1"}', values: 1 1 1 1 0 1x21}
+      - {series: 'corosync_cluster_info{job="corosync", instance="a:1", cluster_name="east"}', values: 1 1 1 1 stale 1x21}
+      - {series: 'corosync_cluster_info{job="corosync", instance="b:1", cluster_name="east"}', values: 1x26}
+      - {series: 'corosync_up{job="corosync", instance="b:1"}', values: 1x26}
       - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1"}', values: 0 0 20 80 stale 200 0x20}
       - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="b:1"}', values: 0 0 20 0x23}
       - {series: 'corosync_quorate{job="corosync", instance="a:1"}', values: 1 1 0 0 stale 0 1x20}
@@ -38,7 +41,14 @@ tests:
               summary: A node lost quorum and has it again.
               description: "b:1 lost quorum within the last ten minutes. Its status page shows which nodes left, and when."
               runbook_url: http://b:1/runbook#corosyncquorumlostbriefly
-      - {alertname: CorosyncQuorumLostBriefly, eval_time: 13m}
+          - &maybe_unheard
+            exp_labels: {severity: warning, job: corosync, instance: "a:1"}
+            exp_annotations:
+              summary: A node lost quorum and has it again.
+              description: "a:1 lost quorum within the last ten minutes. Its status page shows which nodes left, and when."
+              runbook_url: http://a:1/runbook#corosyncquorumlostbriefly
+      - {alertname: CorosyncQuorumLostBriefly, eval_time: 13m, exp_alerts: [*maybe_unheard]}
+      - {alertname: CorosyncQuorumLostBriefly, eval_time: 16m}
 
   - name: a is fenced 20 s after its loss, and boots with quorum; on b, corosync only restarts
     interval: 1m

@@ -321,3 +321,20 @@ tests:
         eval_time: 3m
         exp_samples:
           - {labels: '{instance="a:1"}', value: 7}
+
+  - name: a has no quorum from 2 to 10 minutes, and one scrape of b fails at 5
+    interval: 1m
+    input_series:
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x14}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x14}
+      - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1 1 0x8 1x3}
+      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1", cluster="east"}', values: 0 0 40+60x8 0x3}
+      - {series: 'up{job="corosync", instance="b:1", cluster="east"}', values: 1x4 0 1x8}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x4 stale 1x8}
+    promql_expr_test:
+      - {expr: 'instance:corosync_loss:maybe_unheard', eval_time: 4m}
+      - expr: sum by (instance) (instance:corosync_loss:maybe_unheard)
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{instance="a:1"}', value: 1}
+      - {expr: 'instance:corosync_loss:maybe_unheard', eval_time: 14m}

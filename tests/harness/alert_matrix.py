@@ -138,6 +138,8 @@ class Watch:
                                      nodes=fault.nodes, links=fault.links, conf=fault.conf)
             cleanup.callback(cluster.down)
             cluster.restart_prometheus = self._restart_prometheus
+            cluster.cut_uplink = lambda: self._receivers.offline.add(name)
+            cluster.heal_uplink = lambda: self._receivers.offline.remove(name)
             cluster.up(fault.prepare)
             fault.history(cluster)
             self._set_targets(name, cluster.targets())

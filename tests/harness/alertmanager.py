@@ -38,6 +38,7 @@ class Receivers(http.server.ThreadingHTTPServer):
         super().__init__(listening.getsockname(), _Webhook, bind_and_activate=False)
         self.socket.close()
         self.socket = listening
+        self.offline = set()  # the names of the clusters whose notifications fail
         self._lock = threading.Lock()
         self._told = {'firing': {}, 'resolved': {}}  # a notification repeats alerts that still fire
         self._thread = threading.Thread(target=self.serve_forever)
@@ -67,8 +68,11 @@ class Receivers(http.server.ThreadingHTTPServer):
 
 class _Webhook(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
-        body = self.rfile.read(int(self.headers['Content-Length']))
-        self.server.told(self.path.removeprefix('/'), json.loads(body))
+        notification = json.loads(self.rfile.read(int(self.headers['Content-Length'])))
+        if notification['groupLabels'].get('cluster') in self.server.offline:
+            self.send_error(503)
+            return
+        self.server.told(self.path.removeprefix('/'), notification)
         self.send_response(204)
         self.end_headers()
 

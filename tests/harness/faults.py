@@ -32,6 +32,8 @@ WATCHDOG_SECONDS = 60
 BOOT_SECONDS = 90
 AGAIN_SECONDS = 120
 OFF_SECONDS = 1020
+SWITCH_SECONDS = 150
+UPLINK_SECONDS = 90
 LOOK_SECONDS = 30  # before the next node: two scrapes show that all is well again
 FLAPS = 6
 DELAY_SECONDS = 0.02
@@ -308,6 +310,18 @@ def _fail_the_switch_until_all_are_reset(cluster):
             step(node)
 
 
+def _fail_the_only_switch(cluster):
+    cluster.cut_uplink()
+    cluster.lab.cut(1)  # its guest still reaches it
+    cluster.unplug(2)
+    cluster.unplug(3)
+    time.sleep(SWITCH_SECONDS)
+    for node in cluster.lab.nodes:
+        cluster.plug_in(node)
+    time.sleep(UPLINK_SECONDS)
+    cluster.heal_uplink()
+
+
 def _fence_all_then_boot_1(cluster):
     begin = time.monotonic()
     _cut_all_off(cluster)
@@ -383,6 +397,12 @@ ALL_FENCED = Fault(
     quiet=warning('CorosyncExporterDown', WATCHDOG_SECONDS + 300),
     lasts=frozenset(critical('CorosyncClusterQuorumLost', 0)), prepare=_keep_records, restarts=True)
 
+ONLY_SWITCH = Fault(
+    f'Prometheus is a guest of a node; the only switch is off for {SWITCH_SECONDS} s, '
+    f'and notifications fail for {UPLINK_SECONDS} s more', _fail_the_only_switch,
+    warning('CorosyncQuorumLostBriefly', SWITCH_SECONDS + UPLINK_SECONDS),
+    quiet=critical('CorosyncClusterQuorumLost', 5))
+
 FROZEN = Fault(
     'corosync freezes on one node', _freeze_3,
     critical('CorosyncHung', 35) | warning('CorosyncQuorumAtRisk', 120),
@@ -414,6 +434,7 @@ ALL = [
                         relabelled=True),
     MAJORITY_LOST,
     ALL_FENCED,
+    ONLY_SWITCH,
     Fault(f'the switch of corosync and of the scrapes fails; all machines are reset after {WATCHDOG_SECONDS} s '
           f'and are back {BOOT_SECONDS} s later', _fail_the_switch_until_all_are_reset,
           critical('CorosyncExporterDown', 75) | critical('CorosyncClusterReset', WATCHDOG_SECONDS + BOOT_SECONDS),

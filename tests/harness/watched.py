@@ -77,6 +77,10 @@ class WatchedCluster:
         self._tower.pull_out(self._number, node)
         self.lab.cut(node)
 
+    def plug_in(self, node):
+        self.lab.heal(node)
+        self._tower.put_back(self._number, node)
+
     def reset(self, node):
         """Like switch_off(), and the disk loses what was not synced. Needs keep_records()."""
         self.unplug(node)
@@ -98,7 +102,6 @@ class WatchedCluster:
         """Starts the machine after shut_down() or reset()."""
         if self.machines:
             self.machines[node].boot()
-        self.lab.heal(node)
-        self._tower.put_back(self._number, node)
+        self.plug_in(node)
         self.start_exporter(node)
         self.lab.start(node)

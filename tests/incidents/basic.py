@@ -47,6 +47,8 @@ class BasicJudge(Judge):
             id = self._node(alert)
             if not full.is_true(alert) or id is None and self._has_namesake():
                 continue
+            if alert.name == BRIEFLY and any(full.is_same_loss(page, alert) for page in full.named(CLUSTER)):
+                continue  # that page stands for it
             *_, loss = (span for span in (self.outages if id is None else self._losses(id))
                         if span.start <= alert.start)
             due = self._after(min(loss.end, self.incident.watch.end), 0, 2)

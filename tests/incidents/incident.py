@@ -17,7 +17,7 @@ STALE = 'stale'
 class Watch:
     """One Prometheus. It evaluates at each multiple of `interval`, and does not run in the range `pause`.
     If it `adds_label`, all that it records gets one more label, as with vmalert's -external.label.
-    Its scrapes fail in the range `offline`."""
+    Its scrapes fail in the range `offline`. A guest of the node `host` reaches only the nodes that this one hears."""
 
     interval: int
     end: int
@@ -25,6 +25,7 @@ class Watch:
     scrape_interval: int
     adds_label: bool = False
     offline: range = range(0)
+    host: int | None = None
 
     def evaluations(self):
         return [time for time in range(0, self.end + 1, self.interval) if time not in self.pause]
@@ -78,6 +79,10 @@ class Incident:
         return [time for (_, series), samples in self._samples.items() if series == 'corosync_quorate'
                 for time, value in samples.items() if value == 1]
 
+    def has_failed_scrape(self, start, end):
+        return any(value == 0 and start <= time <= end
+                   for instance in self.instances for time, value in self._samples[instance, 'up'].items())
+
     def _losses_of(self, dice):
         """{(instance, number of the scrape)}: single scrapes of one node or of all, at least four scrapes apart."""
         losses, scrape = set(), dice.randrange(4, 30)
@@ -115,7 +120,8 @@ class Incident:
     def _scrape(self, instance, now, before):
         id = self.instances[instance]
         runs = self.cluster.nodes[id].exporter is not None
-        is_offline = now in self.watch.offline and not self.is_pushed
+        is_apart = self.cluster.nodes[self.watch.host or id].side != self.cluster.nodes[id].side
+        is_offline = (now in self.watch.offline or is_apart) and not self.is_pushed
         is_lost = runs and (is_offline or (instance, now // self.watch.scrape_interval) in self._losses)
         self.lost += [now] * is_lost
         page = self.cluster.page(id) | {'up': 1} if runs and not is_lost else {'up': 0}

@@ -157,15 +157,18 @@ class Judge:
         if len([alert for alert in told if alert.name == RESET]) > len(self._majority_resets()):
             yield 'more pages than resets of a majority'
 
+    def is_same_loss(self, page, warning):
+        losses = [span for span in self._losses(self._node(warning)) if span.end <= warning.start]
+        return any(page.start < last.end + 2 * self.interval and page.end > last.start for last in losses[-1:])
+
     def _repeats(self, page, alert):
         """How the alert repeats a page, if it does."""
         id = self._node(alert)
         if self._node(page) not in (None, id):
             return None
         if alert.name == 'QuorumLostBriefly' and alert.severity == 'warning':
-            losses = [span for span in self._losses(id) if span.end <= alert.start]
-            return any(page.start < last.end + 2 * self.interval and page.end > last.start
-                       for last in losses[-1:]) and 'repeats'
+            may_be_unheard = self.incident.has_failed_scrape(page.start - 180, page.end)
+            return self.is_same_loss(page, alert) and not may_be_unheard and 'repeats'
         if page.name != CLUSTER:
             return None
         if alert.name == NODE:
