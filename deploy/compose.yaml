@@ -51,13 +51,14 @@ services:
   alertmanager:
     <<: *confined
     image: prom/alertmanager:v0.28.1
+    user: "65534:65534" # the image's user nobody; the manual lets only this uid read alertmanager.yml
     command:
       - --config.file=/etc/alertmanager/alertmanager.yml
       - --storage.path=/alertmanager
       - --web.listen-address=127.0.0.1:9093
       - --cluster.listen-address= # no cluster of Alertmanagers; otherwise it listens on all addresses
     volumes:
-      - ./prometheus/alertmanager.yml:/etc/alertmanager/alertmanager.yml:ro
+      - ./prometheus:/etc/alertmanager:ro # with the text for chats, if you have saved it there
       - alertmanager:/alertmanager
 
   grafana:
