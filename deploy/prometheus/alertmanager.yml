@@ -7,19 +7,17 @@ route:
   routes:
     - matchers: ['alertname=~"Corosync.+"']
       receiver: team
-      # One notification for all alerts of a cluster that fire at about the same time.
-      group_by: [job, cluster]
+      # One notification for each alert of a cluster, however many nodes have it. A title shows only the labels
+      # that all alerts of a group share, so different alerts in one group would have no name.
+      group_by: [job, cluster, alertname]
       group_wait: 30s
       group_interval: 1m
       repeat_interval: 12h
       routes:
-        # Also grouped by alert: if a whole cluster loses quorum, you get a new notification at once,
-        # even if you were notified a minute ago about one of its nodes. A few seconds of waiting are
-        # enough, because the inhibitions and the thresholds of the rules already combine related
-        # alerts.
+        # A few seconds of waiting are enough, because the inhibitions and the thresholds of the rules
+        # already combine related alerts.
         - matchers: ['severity="critical"']
           receiver: pager
-          group_by: [job, cluster, alertname]
           group_wait: 2s
           group_interval: 10s
           repeat_interval: 1h

@@ -58,8 +58,6 @@ class InstallTest(unittest.TestCase):
         cls.addClassCleanup(cls.network.down)
         cls.node, cls.monitor = cls.network.machines['node1'], cls.network.monitor
         cls.monitor.run('systemctl', 'restart', 'prometheus')  # its links get the new name of its host
-        # Alertmanager does not start before its host has an address.
-        cls.monitor.run('sh', '-ec', 'systemctl reset-failed; systemctl restart prometheus-alertmanager')
         cls.corosyncs = cls.pids()
         (cls.work / 'deploy').symlink_to(machine.ROOT / 'deploy')
         (cls.work / 'ssh').write_text(
@@ -170,6 +168,9 @@ class InstallTest(unittest.TestCase):
         self.monitor.run('systemd-run', 'python3', *map(self.monitor.give, files), port, user, password, MAILS)
         wait_until(lambda: self.monitor.read('ss', '-Hltn', f'sport = {port}'), 30, 'the mail server listens')
 
+    def sockets_of_alertmanager(self):
+        return self.monitor.read('ss', '-Hltn', 'sport = 9093 or sport = 9094').split()[3::5]
+
     def wait_for_mail(self, address, subject, seconds):
         def has_arrived():
             return any(mail['To'] == address and re.search(subject, mail['Subject'])
@@ -183,7 +184,8 @@ class InstallTest(unittest.TestCase):
         on_call, team = re.findall(r'to: ([^,]+)', lines)
         self.start_mail_server(*settings['smarthost'].split(':'), settings['auth_username'], settings['auth_password'])
 
-        self.monitor.run('bash', '-ec', *inline(install, 'apt '))
+        self.monitor.run('bash', '-ec', block(install, 'sh'))
+        self.assertEqual(wait_until(self.sockets_of_alertmanager, 30, 'Alertmanager listens'), ['127.0.0.1:9093'])
         (theirs,), (ours,) = inline(copy, '/etc/'), inline(copy, 'deploy/')
         self.monitor.path(theirs).write_text(
             re.sub(r'(?m)^receivers:\n( .*\n)+', lambda _: lines, (machine.ROOT / ours).read_text()))
