@@ -153,13 +153,13 @@ std::string path_of(const Search& search) {
     path = path ? path : file_of_service(read_service(search.root).text, search.dialect);
   } catch (const std::runtime_error& error) {
     throw std::runtime_error{std::string{"a file of corosync's service cannot be read: "} +
-                             error.what() + "; set --corosync.config-file"};
+                             error.what() + model::file_must_be_named};
   }
   path = path ? path : file_of_process(search);  // started by hand
   if (path && !search.path &&
       (!path->starts_with('/') || path->find_first_of("$%") != std::string::npos)) {
-    throw std::runtime_error{
-        "it is unknown which file corosync's -c names; set --corosync.config-file"};
+    throw std::runtime_error{std::string{"it is unknown which file corosync's -c names"} +
+                             model::file_must_be_named};
   }
   return path.value_or(model::usual_corosync_conf);
 }
@@ -173,7 +173,7 @@ File read_file(const Search& search) {
     file.path = valid_utf8(path);
     const auto content = content_of(path);
     if (!content) {
-      throw std::runtime_error{"the exporter sees no such file"};
+      throw std::runtime_error{model::file_is_missing};
     }
     file.digest = std::hash<std::string>{}(*content);
     // After the reading, so that a change in between counts.

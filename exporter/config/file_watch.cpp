@@ -19,6 +19,7 @@
 #include "base/mutex.h"
 #include "config/cmap_keys.h"
 #include "config/mount.h"
+#include "model/next_start.h"
 
 namespace corosync_exporter::config {
 
@@ -85,10 +86,7 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
       file = read_file(*wanted);
     }
     if (const auto mount = mount_of(file.path); mount && first_mount_.is_replaced(*mount)) {
-      // deploy/may-stop knows the words "was replaced".
-      file = {.path = file.path,
-              .unreadable = "it was replaced, and the exporter's container still has the old one",
-              .dialect = file.dialect};
+      file = {.path = file.path, .unreadable = model::file_was_replaced, .dialect = file.dialect};
     }
     file.origin = first_text_.origin_of(file);
     for (const Address& address : addresses_in(file.parsed.keys)) {

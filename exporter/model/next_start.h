@@ -29,6 +29,12 @@ struct SettingChange {
   bool operator==(const SettingChange&) const = default;
 };
 
+// Words in `not_compared` on which deploy/may-stop acts.
+inline constexpr const char* file_is_missing = "the exporter sees no such file";
+inline constexpr const char* file_was_replaced =
+    "it was replaced, and the exporter's container still has the old one";
+inline constexpr const char* file_must_be_named = "; set --corosync.config-file";
+
 struct NextStart {
   std::string file{};          // empty if it is unknown
   std::string not_compared{};  // why not

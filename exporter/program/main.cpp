@@ -296,36 +296,21 @@ int print_once(const Options& options, const Logger& log) {
   });
 }
 
-// deploy/may-stop reads these words.
-std::string words_on_the_file(const model::NextStart& next) {
-  if (!next.not_compared.empty()) {
-    return "; " + model::not_compared_in_words(next.file, next.not_compared);
-  }
-  return next.file == model::usual_corosync_conf ? "" : "; its file is " + next.file;
-}
-
 // An error of its own must not look like an answer (exit_must_not).
 int print_may_stop(const Options& options, const Logger& log) try {
   return look_once(options, log, [&](const model::ClusterState& state, SteadyTime now) {
     const auto& names = *options.may_stop;
     const model::View view{state, now};
     model::Foretold foretold;
-    std::string notes;
+    model::Concerns concerns;
     try {
       foretold = foretell(view, names, model::Stop::clean);
-      const model::Concerns concerns = concerns_about(view, names, now, config::host_names());
-      for (const std::string& note : status::in_words(concerns)) {
-        notes += "; note: " + note;
-      }
-      if (const auto& next = concerns.next_start; next && !next->is_pending) {
-        notes += words_on_the_file(*next);
-      }
+      concerns = concerns_about(view, names, now, config::host_names());
     } catch (const model::NoSuchMember& error) {
       complain(UsageError{std::string{"--may-stop: "} + error.what()});
       return exit_usage;
     }
-    const std::string who = names.empty() ? "this node" : status::listed(names, names.size());
-    if (!print(who + ": " + status::in_words(foretold) + notes + "\n")) {
+    if (!print(status::answer_line(names, foretold, concerns) + "\n")) {
       return exit_unknown;
     }
     return foretold.outlook == model::Outlook::quorate ? EXIT_SUCCESS

@@ -154,6 +154,23 @@ std::vector<std::string> in_words(const model::Concerns& concerns) {
   return texts;
 }
 
+std::string answer_line(const std::vector<std::string>& names, const model::Foretold& foretold,
+                        const model::Concerns& concerns) {
+  std::string line =
+      (names.empty() ? "this node" : listed(names, names.size())) + ": " + in_words(foretold);
+  for (const std::string& note : in_words(concerns)) {
+    line += "; note: " + note;
+  }
+  const auto& next = concerns.next_start;
+  if (!next || next->is_pending) {
+    return line;
+  }
+  if (!next->not_compared.empty()) {
+    return line + "; " + model::not_compared_in_words(next->file, next->not_compared);
+  }
+  return next->file == model::usual_corosync_conf ? line : line + "; its file is " + next->file;
+}
+
 // Scripts go ahead on "device", so no other name contains that word.
 std::string_view name_of(Cause cause) {
   using Row = std::pair<Cause, std::string_view>;

@@ -68,6 +68,8 @@ class InstallTest(unittest.TestCase):
         said = run(script, '--local', env={'PATH': f'{self.work}:{os.environ["PATH"]}'}).stdout
         self.assertEqual(said, f'http://{address}: answers with HTTP status 501\n')
         self.assertIn(f"readonly EXPORTER='{self.prefix}/bin/corosync-exporter'", script.read_text().splitlines())
+        manual, = (line.split("'")[1] for line in script.read_text().splitlines() if 'readonly MANUAL=' in line)
+        self.assertIn('## Notes', pathlib.Path(manual, 'docs/may-stop.md').read_text())
 
     def test_destdir_is_in_no_file_and_only_usr_has_its_flags_in_etc(self):
         for prefix, etc in (('/usr', '/etc'), ('/usr/local', '/usr/local/etc'), ('/opt/ha', '/opt/ha/etc')):

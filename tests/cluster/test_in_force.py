@@ -225,9 +225,9 @@ class FileTest(FileCase):
         self.write(1, self.lab.conf(totem={'config_version': 1, 'netmtu': 1400}))
         self.start_exporters()
         self.wait_for_none(self.exporters[1])
-        self.assertIn('nothing shows whether corosync runs with "totem.netmtu: 1400"',
-                      self.wait_for_script(1, STRICT, 3))
-        self.wait_for_script(1, ['--local'], 0)
+        self.assertRegex(self.wait_for_script(1, STRICT, 3),
+                         '(?s)nothing shows whether corosync runs with "totem.netmtu: 1400".*ask without --strict')
+        self.assertNotIn('ask without --strict', self.wait_for_script(1, ['--local'], 0))
         self.wait_for_script(2, STRICT, 0, self.with_the_program())
 
     def test_a_file_that_only_root_can_read(self):
@@ -243,7 +243,7 @@ class FileTest(FileCase):
 
         other_port = self.with_another_port()
         self.write(1, other_port)
-        self.assertRegex(self.wait_for_script(1, STRICT, 3, installed), f'as root: .*{OTHER_PORT}')
+        self.assertRegex(self.wait_for_script(1, STRICT, 3, installed), f'(?s)as root: .*{OTHER_PORT}.*What to do')
         self.lab.reload(other_port)
         self.assertIn('last loaded', self.finding(self.exporters[1], 'restart_changes'))
         self.assertIn(OTHER_PORT, ' '.join(json.loads(self.exporters[1].get('/api/v1/may-stop').body)['notes']))

@@ -16,6 +16,7 @@ from maintenance import PORT, MaintenanceCase, address_of, url_of
 
 YES = 'may stop: 2 of 3 votes would remain, 2 needed'
 OTHER = 'sees another membership than the first exporter, or other nodes by that name'
+WAY_OUT = 'What to do about each note: see "Notes" in /usr/share/doc/prometheus-corosync-exporter/docs/may-stop.md\n'
 ODD_NAME = 'a"b\\c&d=e'
 
 
@@ -78,7 +79,7 @@ class ScriptTest(MaintenanceCase):
         self.wait_for_script(1, ['--local'], 1)
         self.lab.mend()
         self.assertIn('; note: the membership changed', self.wait_for_script(1, ['node2'], 0))
-        self.assertIn('accepts no yes with a note', self.wait_for_script(1, ['--strict', 'node2'], 3))
+        self.assertRegex(self.wait_for_script(1, ['--strict', 'node2'], 3), f'(?s)no yes with a note.*{WAY_OUT}')
 
     def test_it_checks_the_file_on_the_disk(self):
         self.start_exporters()
@@ -94,7 +95,7 @@ class ScriptTest(MaintenanceCase):
         key = self.lab.etc(1) / 'authkey'  # only root can judge it
         self.addCleanup(key.write_bytes, key.read_bytes())
         key.write_bytes(b'short')
-        self.assertIn('authkey', self.wait_for_script(1, ['--strict', '--local'], 3))
+        self.assertRegex(self.wait_for_script(1, ['--strict', '--local'], 3), f'(?s)authkey.*{WAY_OUT}')
         self.wait_for_script(2, ['--strict', '--local'], 0)
 
 

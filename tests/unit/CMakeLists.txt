@@ -220,11 +220,14 @@ add_unit_tests(status_tests
   SOURCES
     checks/card_test.cpp
     golden_status_test.cpp
+    may_stop_script_test.cpp
     may_stop_test.cpp
     runbook_test.cpp
     status_test.cpp
     words_test.cpp
   LIBRARIES status print_model)
+target_compile_definitions(status_tests PRIVATE
+  MAY_STOP_SCRIPT="${PROJECT_SOURCE_DIR}/deploy/may-stop")
 
 add_unit_tests(web_tests THREADS
   SOURCES
