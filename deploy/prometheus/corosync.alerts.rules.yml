@@ -162,7 +162,7 @@ groups:
           summary: No node of the cluster has quorum. Its HA services stop.
           description: >-
             No node of cluster {{ $labels.cluster }} that Prometheus sees has quorum.
-            Find the missing nodes with corosync-quorumtool -s, and start them or repair their network.
+            Find the missing nodes with corosync-quorumtool -s, and start them or repair their network. If corosync.conf has changed, they need the new file first.
           runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncclusterquorumlost"
 
       # Since when a node has lacked quorum, if for more than 30 s. The second line speaks for an older exporter.
@@ -295,7 +295,7 @@ groups:
           summary: A node has enough votes, but gets no quorum until all votes are present.
           description: >-
             {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) has waited for all votes for five minutes (wait_for_all).
-            Start the nodes that corosync-quorumtool -s does not list.
+            Start the nodes that corosync-quorumtool -s does not list. If corosync.conf has changed, they need the new file first.
           runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncwaitingforall
 
   - name: corosync-split-brain

@@ -81,13 +81,6 @@ Step set_tie_breaker_node() {
 Step set_wait_for_all() {
   return {"set wait_for_all: 1", [](QuorumSection& section) { section.wait_for_all = true; }};
 }
-Step use_lms(const QuorumSection& section) {
-  const Step votes = set_device_votes(listed_votes(section) - 1);
-  return {"use the algorithm lms and " + votes.words, [votes](QuorumSection& changed) {
-            changed.is_ffsplit = false;
-            votes.change(changed);
-          }};
-}
 
 }  // namespace steps
 
@@ -160,6 +153,28 @@ bool needs_restart(const Facts& facts, const QuorumSection& changed) {
          (in_force.last_man_standing && !changed.last_man_standing) ||
          (in_force.allow_downscale && !changed.allow_downscale) ||
          (section.expected_votes_tracking && !changed.expected_votes_tracking);
+}
+
+std::uint64_t majority_of(const QuorumSection& section) {
+  return std::max<std::uint64_t>(section.expected_votes.value_or(0), all_votes(section)) / 2 + 1;
+}
+
+// The old and the new votes of each node in both lists. A node without an id goes by its position.
+std::vector<std::pair<std::uint32_t, std::uint32_t>> votes_of_staying_nodes(
+    const QuorumSection& before, const QuorumSection& after) {
+  const auto id_of = [](const QuorumSection& section, std::size_t position) {
+    return position < section.ids.size() ? section.ids[position] : std::nullopt;
+  };
+  std::vector<std::pair<std::uint32_t, std::uint32_t>> votes;
+  for (std::size_t i = 0; i < before.node_votes.size(); ++i) {
+    for (std::size_t j = 0; j < after.node_votes.size(); ++j) {
+      if (id_of(before, i) && id_of(after, j) ? id_of(before, i) == id_of(after, j) : i == j) {
+        votes.emplace_back(before.node_votes[i], after.node_votes[j]);
+        break;
+      }
+    }
+  }
+  return votes;
 }
 
 // What must be done together with a choice.
@@ -240,17 +255,25 @@ std::vector<Step> remedies_for(model::Refusal refusal, const QuorumSection& sect
 }
 
 bool reload_costs_quorum(const Facts& facts, const QuorumSection& changed) {
-  if (facts.configured == nullptr || facts.in_force == nullptr ||
-      changed.node_votes.size() < facts.configured->node_votes.size()) {
+  if (facts.configured == nullptr || facts.in_force == nullptr) {
     return false;
   }
-  std::uint64_t left = 0;  // a new node is no member yet
-  for (std::size_t i = 0; i < facts.configured->node_votes.size(); ++i) {
-    left += changed.node_votes[i];
+  std::uint64_t before = facts.view.device_cast().value_or(0);
+  std::uint64_t fewest = std::min(before, all_votes(changed) - listed_votes(changed));
+  std::vector<std::uint32_t> rises;
+  for (const auto& [old_votes, new_votes] : votes_of_staying_nodes(*facts.configured, changed)) {
+    before += old_votes;
+    fewest += std::min(old_votes, new_votes);
+    rises.push_back(new_votes - std::min(old_votes, new_votes));
   }
-  const std::uint64_t device = std::min<std::uint64_t>(facts.view.device_cast().value_or(0),
-                                                       all_votes(changed) - listed_votes(changed));
-  return left < listed_votes(*facts.configured) && left + device < facts.in_force->required;
+  if (rises.empty() || (starts_with_two_node(changed) && facts.in_force->two_node)) {
+    return false;
+  }
+  fewest += std::ranges::min(rises);  // each node knows its own new votes at once
+  const auto old_majority =
+      std::max<std::uint64_t>(facts.in_force->required, majority_of(*facts.configured));
+  const std::uint64_t required = std::max(old_majority, majority_of(changed));
+  return fewest < required && (fewest < before || required > old_majority);
 }
 
 // The conditions of qdevice_net_algo_ffsplit_init in corosync-qdevice.
@@ -297,6 +320,9 @@ Advice advice_on(const Facts& facts, const std::vector<Step>& choices, Goal goal
   if (!fewest.words.empty()) {
     change += fmt::format(" {} {}.", fewest.is_for_the_goal ? "Also" : "To be safe, also",
                           fmt::join(fewest.words, ", and "));
+  }
+  if (std::ranges::count(best, steps::add_device().words) > 0) {
+    change += fmt::format(" {}", caution_for_a_new_device);
   }
   return {.change = change, .apply = fewest.needs_restart ? apply_by_restart(facts) : ""};
 }

@@ -8,6 +8,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "checks/check.h"
@@ -37,7 +38,6 @@ namespace steps {
 [[nodiscard]] Step set_tie_breaker();
 [[nodiscard]] Step set_tie_breaker_node();
 [[nodiscard]] Step set_wait_for_all();
-[[nodiscard]] Step use_lms(const QuorumSection& section);
 }  // namespace steps
 
 // The same step, for an option that a reload does not change.
@@ -45,8 +45,13 @@ namespace steps {
 
 [[nodiscard]] std::vector<Step> remedies_for(model::Refusal refusal, const QuorumSection& section);
 
-// A reload lowers a node's votes before it lowers the expected ones. Whether the nodes may have too
-// few in between.
+// Belongs to each advice that adds a device. Without disks, sbd stops feeding its watchdog at the
+// reload, if the device's sync_timeout is longer than the watchdog's timeout (sbd-cluster.c).
+inline constexpr std::string_view caution_for_a_new_device =
+    "With diskless sbd, a new device can reset all nodes, so first see \"Devices\" in the runbook.";
+
+// After a reload, a node learns the new votes of the others one by one, and meanwhile requires the
+// old or the new majority. Whether it may then have too few, although all nodes are members.
 [[nodiscard]] bool reload_costs_quorum(const Facts& facts, const QuorumSection& changed);
 
 // Gives the next step that a section needs, or none once the goal is reached.

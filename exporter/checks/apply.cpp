@@ -53,6 +53,11 @@ std::string apply_by_reload(const Facts& facts) {
          restart_if_it_stays(facts);
 }
 
+std::string apply_new_token() {
+  return "Give all nodes the same file, and reload it with corosync-cfgtool -R. Then reload once "
+         "more, or the links may keep their old timeouts.";
+}
+
 std::string apply_by_restart(const Facts& facts) {
   return "That needs more than a reload. Give all nodes the same file. " +
          restart_the_cluster(facts);

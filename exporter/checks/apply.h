@@ -17,8 +17,11 @@ namespace corosync_exporter::checks {
 [[nodiscard]] std::string restart_the_cluster(const Facts& facts);
 [[nodiscard]] std::string restart_if_it_stays(const Facts& facts);
 
-// These two are for a changed file. The first is for each change that a reload may apply.
+// These are for a changed file. The first is for each change that a reload may apply.
 [[nodiscard]] std::string apply_by_reload(const Facts& facts);
+// Up to corosync 3.1.10, knet's timers follow a new token timeout one reload late. With those of a
+// longer one, the failure of one link of several loses the token.
+[[nodiscard]] std::string apply_new_token();
 [[nodiscard]] std::string apply_by_restart(const Facts& facts);
 
 }  // namespace corosync_exporter::checks

@@ -28,16 +28,28 @@ Advice advice_on_error(const model::NextStart& next) {
               : "Correct the file."};
 }
 
+std::string how_to_apply(const Facts& facts, const model::NextStart& next) {
+  if (std::ranges::any_of(next.changes, &model::SettingChange::needs_restart) ||
+      (facts.on_disk != nullptr && reload_costs_quorum(facts, *facts.on_disk))) {
+    return apply_by_restart(facts);
+  }
+  const bool changes_token = std::ranges::any_of(next.changes, [](const auto& change) {
+    return change.setting == "totem.token" || change.setting == "totem.token_coefficient";
+  });
+  return changes_token ? apply_new_token() + " " + restart_if_it_stays(facts)
+                       : apply_by_reload(facts);
+}
+
 // A change that corosync has loaded is undone only with another reload.
 Advice advice_on_changes(const Facts& facts, const model::NextStart& next) {
   if (!next.unresolved.empty()) {
     return advice_on_name(next);
   }
-  const bool needs_restart =
-      std::ranges::any_of(next.changes, &model::SettingChange::needs_restart) ||
-      (facts.on_disk != nullptr && reload_costs_quorum(facts, *facts.on_disk));
+  const bool adds_device = facts.on_disk != nullptr && facts.on_disk->has_device &&
+                           facts.configured != nullptr && !facts.configured->has_device;
   return {.apply = "Undo the change and reload, or apply it. " +
-                   (needs_restart ? apply_by_restart(facts) : apply_by_reload(facts))};
+                   (adds_device ? fmt::format("{} ", caution_for_a_new_device) : "") +
+                   how_to_apply(facts, next)};
 }
 
 Problem no_start(std::string message, const Advice& advice) {

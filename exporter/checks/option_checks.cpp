@@ -92,10 +92,9 @@ std::optional<Problem> misfit_of_ffsplit(const Facts& facts) {
   if (!is_odd && !step) {
     return std::nullopt;
   }
+  // lms would fit an odd number, but then no node may fail while qnetd is down.
   const Advice advice = advice_on(
-      facts,
-      is_odd ? std::vector{steps::remove_device(), steps::add_node(), steps::use_lms(options)}
-             : std::vector{*step},
+      facts, is_odd ? std::vector{steps::remove_device(), steps::add_node()} : std::vector{*step},
       towards_a_working_device);
   if (options.device_votes != 1U) {
     return Problem{.message = fmt::format(

@@ -13,7 +13,7 @@
 namespace corosync_exporter::checks {
 
 struct Policy {
-  // The time after which a node without quorum is reset. Empty if there is no such watchdog.
+  // The timeout of Proxmox VE's watchdog. Empty if there is no such watchdog.
   std::optional<std::chrono::milliseconds> watchdog_timeout{};
   std::set<std::string, std::less<>> ignored{};  // names of checks
 };

@@ -13,10 +13,13 @@ std::optional<QuorumSection> quorum_section(const std::optional<model::QuorumOpt
   if (!options) {
     return std::nullopt;
   }
+  std::vector<std::optional<model::NodeId>> ids(nodes.size());
+  std::ranges::transform(nodes, ids.begin(), &model::ListedNode::id);
   return QuorumSection{*options,
                        device && device->model == "net" &&
                            (device->algorithm == "ffsplit" || device->algorithm.empty()),
-                       tie_breakers_among(nodes, {.kind = model::TieBreaker::Kind::lowest})};
+                       tie_breakers_among(nodes, {.kind = model::TieBreaker::Kind::lowest}),
+                       std::move(ids)};
 }
 
 // Corosync remembers each node that it has seen, but expects no vote from one that was removed.

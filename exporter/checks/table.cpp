@@ -82,13 +82,16 @@ constexpr auto table = std::to_array<Check>({
      .severity = Severity::warning,
      .find = slower_than_watchdog,
      .finds = "After a crash, a new membership takes more than three quarters of "
-              "`--fencing.watchdog-timeout`, so the other nodes may be reset, too. A new "
-              "membership takes `token` plus `consensus`. With a quorum device, it takes 1.2 times "
-              "the device's `timeout` if that is longer. With corosync's defaults and a watchdog "
-              "of 60 s, this warning begins at 29 nodes.",
-     .remedy = "Lower the timeout that the finding names. From pve-cluster 9.1.0 on, Proxmox VE "
-               "creates clusters with `token_coefficient: 125`. If your Proxmox VE cluster has no "
-               "HA resources, no watchdog resets its nodes, so you may set the flag to 0.",
+              "`--fencing.watchdog-timeout`, so Proxmox VE's HA may reset the other nodes, too. A "
+              "new membership takes `token` plus `consensus`. With a quorum device, it takes 1.2 "
+              "times the device's `timeout` if that is longer. With corosync's defaults and a "
+              "watchdog of 60 s, this warning begins at 29 nodes. **This check is not for sbd**, "
+              "which feeds its watchdog while a membership forms.",
+     .remedy =
+         "With sbd, change no timeout, and remove the flag. On Proxmox VE, [lower the "
+         "timeout](runbook.md#changes) that the finding names. From pve-cluster 9.1.0 on, Proxmox "
+         "VE creates clusters with `token_coefficient: 125`. If your Proxmox VE cluster has no HA "
+         "resources, no watchdog resets its nodes, so you may set the flag to 0.",
      .source = "Proxmox VE Administration Guide, \"Changing the Token Coefficient\""},
     {.name = "consensus_too_short",
      .severity = Severity::warning,
@@ -97,7 +100,9 @@ constexpr auto table = std::to_array<Check>({
               "`token`, or not more than the token timeout in force. That timeout grows by "
               "`token_coefficient` with each node after the second, and a configured `consensus` "
               "does not. Nodes may then drop each other while a membership forms.",
-     .remedy = "Remove `consensus`. Corosync then uses 1.2 times the token timeout in force.",
+     .remedy = "Remove `consensus` (`pcs cluster config update totem consensus=`). Corosync then "
+               "uses 1.2 times the token timeout in force. On Proxmox VE and with sbd, first read "
+               "[what depends on these timeouts](runbook.md#changes).",
      .source = "corosync.conf(5)"},
     {.name = "two_node_with_more_nodes",
      .severity = Severity::warning,
@@ -123,7 +128,8 @@ constexpr auto table = std::to_array<Check>({
      .finds = "The host of the quorum device is a name or an address of a node. If that node "
               "fails, the device's vote is lost with it. The exporter cannot see corosync-qnetd in "
               "a guest of the cluster, which has the same flaw.",
-     .remedy = "Run corosync-qnetd on a machine that does not depend on the cluster.",
+     .remedy = "Run corosync-qnetd on a machine that does not depend on the cluster. [Remove the "
+               "device, and add it again](runbook.md#devices) with that host.",
      .source = "corosync-qnetd(8)"},
     {.name = "no_fault_tolerance",
      .severity = Severity::info,
@@ -132,15 +138,17 @@ constexpr auto table = std::to_array<Check>({
               "all are present. The usual case is two nodes with neither `two_node` nor a quorum "
               "device. This check needs a node list.",
      .remedy = "Give each node one vote, and expect no more votes than there are. With two nodes, "
-               "also add a node or a quorum device. A reload that takes half of the votes away "
-               "costs the quorum for a moment, so the advice is then a restart.",
+               "also add a node or a quorum device. With diskless sbd, [a new device can reset all "
+               "nodes](runbook.md#devices). A reload that raises or lowers votes can cost the "
+               "quorum for a moment; the advice is then a restart.",
      .source = "votequorum(5)"},
     {.name = "even_votes",
      .severity = Severity::info,
      .find = even_votes,
      .finds = "The votes are an even number, four or more, and there is neither a quorum device "
               "nor a tie breaker. A split into equal halves stops both.",
-     .remedy = "Add a quorum device or a node, or set `auto_tie_breaker`.",
+     .remedy = "Add a quorum device or a node, or set `auto_tie_breaker`. With diskless sbd, [a "
+               "new device can reset all nodes](runbook.md#devices).",
      .source = "votequorum(5)"},
     {.name = "device_does_not_fit",
      .severity = Severity::info,
@@ -150,7 +158,9 @@ constexpr auto table = std::to_array<Check>({
               "node have exactly one vote. With `lms`, the device must have one vote less than all "
               "nodes together. If it has fewer, two parts may both have quorum after a restart.",
      .remedy = "For `ffsplit`, set the device's `votes` to 1. For `lms`, remove the device's line "
-               "`votes`. With an odd number of nodes, remove the device or use `lms`.",
+               "`votes`. With `ffsplit` and an odd number of nodes, [remove the "
+               "device](runbook.md#devices), or add a node. Do not switch to `lms` for that, "
+               "because then no node may fail while qnetd is down.",
      .source = "corosync-qdevice(8)"},
     {.name = "last_man_standing_unsafe",
      .severity = Severity::info,
@@ -163,15 +173,22 @@ constexpr auto table = std::to_array<Check>({
      .severity = Severity::info,
      .find = two_node_without_wait_for_all,
      .finds = "Two nodes have `two_node` and `wait_for_all: 0`. A node that restarts while it is "
-              "cut off has quorum at once, and may fence the other.",
+              "cut off has quorum at once. Pacemaker may then fence the other node, and Proxmox VE "
+              "may start its HA guests a second time.",
      .remedy = "Set `wait_for_all: 1`, unless a node must be able to start alone.",
      .source = "votequorum(5)"},
     {.name = "single_link",
      .severity = Severity::info,
      .find = single_link,
-     .finds = "There are two or more nodes, and one link between them. That is usual in clouds and "
-              "on bonded interfaces.",
-     .remedy = "Give each node a `ring1_addr` on a separate network.",
+     .finds =
+         "There are two or more nodes, and one link between them. A bond does not replace a second "
+         "link: by default, LACP may need 90 s to give up a dead port, and [Proxmox VE's HA resets "
+         "the nodes before "
+         "that](https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_corosync_over_bonds).",
+     .remedy = "Add a link on a separate network: with `pcs cluster link add`, with `crm corosync "
+               "link add` in crmsh 5, or as in [Proxmox VE's "
+               "guide](https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_redundancy). "
+               "Otherwise give each node a `ring1_addr`.",
      .source = "Proxmox VE Administration Guide, \"Cluster Manager\""},
     {.name = "not_encrypted",
      .severity = Severity::info,
@@ -179,10 +196,14 @@ constexpr auto table = std::to_array<Check>({
      .finds = "The traffic between the nodes is not encrypted. Change that before you upgrade to a "
               "corosync newer than 3.1.10: by default, corosync's main branch refuses to start "
               "without encryption, or with the transports `udp` and `udpu`.",
-     .remedy = "Create a key with corosync-keygen, copy it to all nodes, and set `crypto_cipher` "
-               "and `crypto_hash`. Corosync 3 encrypts only with the transport `knet`. If you use "
-               "another transport, switch to `knet`; then [test the file and restart the whole "
-               "cluster](runbook.md#restarts).",
+     .remedy =
+         "If the nodes have no `/etc/corosync/authkey`, create one with corosync-keygen, and copy "
+         "it to all nodes. Then set `crypto_cipher` and `crypto_hash` (`pcs cluster config update "
+         "crypto`). A busy node can miss that reload, and is then cut off until it restarts; so on "
+         "Proxmox VE, [stop HA](runbook.md#restarts) for that time. Corosync 3 encrypts only with "
+         "the "
+         "transport `knet`. If you use another transport, switch to `knet`; then [test the file "
+         "and restart the whole cluster](runbook.md#restarts).",
      .source = "corosync.conf(5); corosync's `exec/totemconfig.c`"},
 });
 static_assert(std::ranges::is_sorted(table, {}, &Check::severity));

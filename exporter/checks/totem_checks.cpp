@@ -23,6 +23,18 @@ std::string seconds_text(milliseconds duration) {
   return fmt::format("{:.10g} s", std::chrono::duration<double>{duration}.count());
 }
 
+// The HA services of Proxmox VE feed their watchdog only while corosync delivers messages. sbd also
+// feeds its own while a membership forms.
+Problem too_slow(const Facts& facts, const std::string& how_long, const std::string& remedy) {
+  return {
+      .message = fmt::format("After a crash, a new membership {}, and the watchdog resets a node "
+                             "after {}. On Proxmox VE with HA, one crash may reset all nodes.",
+                             how_long, seconds_text(facts.watchdog_timeout.value())),
+      .advice = {fmt::format("This check is not for sbd: there, change no timeout, and remove "
+                             "--fencing.watchdog-timeout. On Proxmox VE, {}.",
+                             remedy)}};
+}
+
 // The sync waits until qnetd has given the silent node up: after one and a half heartbeats, each of
 // 0.8 times the device's timeout (corosync-qnetd(8)).
 std::optional<Problem> slower_with_device(const Facts& facts, milliseconds ring,
@@ -37,14 +49,9 @@ std::optional<Problem> slower_with_device(const Facts& facts, milliseconds ring,
   if (wait <= limit) {
     return std::nullopt;
   }
-  return Problem{.message = fmt::format(
-                     "After a crash, a new membership waits about {} for the quorum device, "
-                     "and the watchdog resets a node after {}. One crash may reset all nodes.",
-                     seconds_text(wait), seconds_text(facts.watchdog_timeout.value())),
-                 .advice = {fmt::format(
-                     "Raise the watchdog's timeout to at least {}, or lower the device's "
-                     "timeout to at most {}.",
-                     seconds_text(wait * 4 / 3), seconds_text(limit * Share::den / Share::num))}};
+  return too_slow(
+      facts, fmt::format("waits about {} for the quorum device", seconds_text(wait)),
+      "lower the device's timeout to at most " + seconds_text(limit * Share::den / Share::num));
 }
 
 }  // namespace
@@ -59,16 +66,15 @@ std::optional<Problem> slower_than_watchdog(const Facts& facts) {
   if (*token + *consensus <= limit) {
     return slower_with_device(facts, *token + *consensus, limit);
   }
-  return Problem{
-      .message = fmt::format(
-          "After a crash, a new membership takes {} (token {} + consensus {}), and the watchdog "
-          "resets a node after {}. One crash may reset all nodes.",
-          seconds_text(*token + *consensus), seconds_text(*token), seconds_text(*consensus),
-          seconds_text(*facts.watchdog_timeout)),
-      .advice = {fmt::format(
-          "Lower {} until both timeouts together are at most {}.",
-          facts.nodes >= coefficient_from_nodes ? "token_coefficient or token" : "token",
-          seconds_text(limit))}};
+  Problem problem = too_slow(
+      facts,
+      fmt::format("takes {} (token {} + consensus {})", seconds_text(*token + *consensus),
+                  seconds_text(*token), seconds_text(*consensus)),
+      fmt::format("lower {} until both timeouts together are at most {}",
+                  facts.nodes >= coefficient_from_nodes ? "token_coefficient or token" : "token",
+                  seconds_text(limit)));
+  problem.advice.apply = apply_new_token();
+  return problem;
 }
 
 // corosync.conf(5) asks for 1.2 times the token timeout, and calls it risky if consensus is not

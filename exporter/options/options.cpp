@@ -302,8 +302,8 @@ void describe(CLI::App& app, Options& options) {
       "$STATE_DIRECTORY; without it, nothing is stored",
       [&](const auto& value) { options.storage_path = value; });
   add(app, "--fencing.watchdog-timeout", "DURATION",
-      "Time after which a watchdog resets a node without quorum, for the check "
-      "slower_than_watchdog; 0 if there is none. Default: 60s on Proxmox VE, otherwise 0",
+      "Timeout of the watchdog of Proxmox VE's HA, for the check slower_than_watchdog; 0 if there "
+      "is none. Not for sbd. Default: 60s on Proxmox VE, otherwise 0",
       [&](const auto& value) {
         options.check_policy.watchdog_timeout = parse_watchdog_timeout(value);
       });

@@ -5,10 +5,12 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <string>
 #include <string_view>
 
 #include "model/next_start.h"
 #include "status/elements.h"
+#include "status/runbook.h"
 
 namespace corosync_exporter::status {
 namespace {
@@ -17,11 +19,26 @@ bool is_unsafe(const checks::Finding& finding) {
   return finding.severity == checks::Severity::warning;
 }
 
+// Each section of the runbook that the advice names becomes a link.
+Html with_links(std::string_view advice) {
+  Html html;
+  for (const std::string_view section : {"Devices", "Restarts"}) {  // in their order in an advice
+    const std::string words = fmt::format("\"{}\" in the runbook", section);
+    if (const auto start = advice.find(words); start != std::string_view::npos) {
+      html << advice.substr(0, start) << "<a href='runbook#" << anchor_of(section) << "'>" << words
+           << "</a>";
+      advice.remove_prefix(start + words.size());
+    }
+  }
+  html << advice;
+  return html;
+}
+
 Html finding_item(const checks::Finding& finding) {
   const std::string_view severity = name_of(finding.severity);
   Html html;
   html << "<li class='" << severity << "'>" << icon(severity) << "<div><p class='problem'>"
-       << finding.message << "</p><p class='advice'>" << finding.advice << " <code>"
+       << finding.message << "</p><p class='advice'>" << with_links(finding.advice) << " <code>"
        << finding.check << "</code>";
   if (is_unsafe(finding)) {
     html << " " << what_to_do("CorosyncConfigUnsafe");

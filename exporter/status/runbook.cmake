@@ -25,7 +25,7 @@ function(read_runbook docs result)
   string(REGEX MATCHALL "<h2>[A-Za-z]+</h2>" headings "${html}")
   string(REPLACE ">checks.md</a>" ">The last section</a>" html "${html}")
   string(REGEX REPLACE "<a href=\"checks.md[^\"]*\">" "<a :checks>" html "${html}") # the colon keeps a link
-  string(REGEX REPLACE "<a href=\"(runbook.md)?#restarts\">" "<a :restarts>" html "${html}")
+  string(REGEX REPLACE "<a href=\"(runbook.md)?#([a-z]+)\">" "<a :\\2>" html "${html}")
   string(REGEX REPLACE "<a href=\"[^\":]*\">([^<]*|<code>[^<]*</code>)</a>" "\\1" html "${html}")
   string(REGEX REPLACE "<a :([a-z]+)>" "<a href=\"#\\1\">" html "${html}")
   set(contents "")

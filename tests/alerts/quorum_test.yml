@@ -57,7 +57,7 @@ tests:
           - exp_labels: {severity: critical, job: corosync}
             exp_annotations:
               summary: No node of the cluster has quorum. Its HA services stop.
-              description: "No node of cluster  that Prometheus sees has quorum. Find the missing nodes with corosync-quorumtool -s, and start them or repair their network."
+              description: "No node of cluster  that Prometheus sees has quorum. Find the missing nodes with corosync-quorumtool -s, and start them or repair their network. If corosync.conf has changed, they need the new file first."
               runbook_url: /consoles/corosync-runbook.html#corosyncclusterquorumlost
       # The alerts of single nodes must not be notified in addition.
       - {alertname: CorosyncQuorumLost, eval_time: 8m}
@@ -133,7 +133,7 @@ tests:
           - exp_labels: {severity: critical, job: corosync, cluster: east}
             exp_annotations:
               summary: No node of the cluster has quorum. Its HA services stop.
-              description: "No node of cluster east that Prometheus sees has quorum. Find the missing nodes with corosync-quorumtool -s, and start them or repair their network."
+              description: "No node of cluster east that Prometheus sees has quorum. Find the missing nodes with corosync-quorumtool -s, and start them or repair their network. If corosync.conf has changed, they need the new file first."
               runbook_url: /consoles/corosync-runbook.html#corosyncclusterquorumlost
 
   # Nodes 3 and 4 were removed from the configuration, so two of two nodes are more than half.
@@ -171,7 +171,7 @@ tests:
           - exp_labels: {severity: critical, job: corosync, cluster: east}
             exp_annotations:
               summary: No node of the cluster has quorum. Its HA services stop.
-              description: "No node of cluster east that Prometheus sees has quorum. Find the missing nodes with corosync-quorumtool -s, and start them or repair their network."
+              description: "No node of cluster east that Prometheus sees has quorum. Find the missing nodes with corosync-quorumtool -s, and start them or repair their network. If corosync.conf has changed, they need the new file first."
               runbook_url: /consoles/corosync-runbook.html#corosyncclusterquorumlost
 
   # With two_node, the other node keeps quorum.
@@ -664,7 +664,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
               summary: A node has enough votes, but gets no quorum until all votes are present.
-              description: "a:1 ( of cluster east) has waited for all votes for five minutes (wait_for_all). Start the nodes that corosync-quorumtool -s does not list."
+              description: "a:1 ( of cluster east) has waited for all votes for five minutes (wait_for_all). Start the nodes that corosync-quorumtool -s does not list. If corosync.conf has changed, they need the new file first."
               runbook_url: http://a:1/runbook#corosyncwaitingforall
 
   - name: a two_node cluster whose link is cut, both nodes go on

@@ -146,8 +146,7 @@ class EachCheck(LoneCase):
             with self.subTest(name):
                 self.assertNotIn('warning', self.found(text, WATCHDOG).values())
 
-    def test_a_quorum_device_with_the_watchdog_of_sbd(self):
-        # With a device, crmsh raises it to 5 s above the device's sync_timeout.
+    def test_a_quorum_device_with_a_shorter_watchdog(self):
         text = conf(2, totem=self.CRMSH, device=device(votes=1))
         self.assertEqual(self.found(text, '--fencing.watchdog-timeout=35s'), {})
         self.assertEqual(self.found(conf(2, device=device(votes=1)), '--fencing.watchdog-timeout=5s'),

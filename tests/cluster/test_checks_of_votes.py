@@ -91,5 +91,25 @@ class ListOfTieBreakers(SplitCase):
         self.assertEqual(self.quorum_of_both_sides(), [True, True])
 
 
+class RaisedVotes(SplitCase):
+    NODES = 2
+
+    def advice_for(self, conf):
+        file = self.lab.etc(2) / 'corosync.conf'
+        self.addCleanup(file.write_text, self.lab.conf())
+        file.write_text(conf)
+        return self.warnings(['restart_changes'])[0]
+
+    def test_no_reload_is_advised_that_can_cost_the_quorum(self):
+        self.assertIn('needs more than a reload', self.advice_for(self.lab.conf(votes={1: 3})))
+
+    def test_the_advised_reload_keeps_the_quorum(self):
+        conf = self.lab.conf(votes={1: 2})
+        self.assertIn('corosync-cfgtool -R', self.advice_for(conf))
+        self.lab.reload(conf)
+        self.exporter.wait_for('corosync_votequorum_present_votes', 3)
+        self.assertEqual(self.exporter.page().value('corosync_quorum_losses_total'), 0)
+
+
 if __name__ == '__main__':
     case.main()

@@ -88,9 +88,12 @@ TEST(RunbookTest, NamesItsNodeAndCluster) {
   EXPECT_NE(page(status).find(">Status of 1 in cluster &lt;east&gt;</a>"), std::string::npos);
 }
 
-TEST(RunbookTest, HasOnlyLinksToPagesOfTheExporter) {
+TEST(RunbookTest, HasOnlyLinksToPagesOfTheExporterAndToTheVendorsGuides) {
+  const std::regex guide{R"(https://(pve\.proxmox|docs\.redhat|documentation\.suse)\.com/.*)"};
   for (const std::string& link : all_of(page(), "href=[\"']([^\"']*)[\"']")) {
-    EXPECT_TRUE(link.starts_with('#') || link == "./" || link == "data:,") << link;
+    EXPECT_TRUE(link.starts_with('#') || link == "./" || link == "data:," ||
+                std::regex_match(link, guide))
+        << link;
   }
 }
 

@@ -9,6 +9,7 @@
 #include "golden.h"
 #include "status/configuration_card.h"
 #include "status/json.h"
+#include "status/runbook.h"
 #include "stories_configured.h"
 
 namespace corosync_exporter::status {
@@ -39,6 +40,16 @@ TEST(ConfigurationCardTest, SaysThatNothingWasFoundOnlyIfTheChecksWereMade) {
   const std::string card = card_of(Configured{}.story().read(rejected));
   EXPECT_THAT(card, HasSubstr("until a reload succeeds"));
   EXPECT_THAT(card, Not(HasSubstr("have found nothing")));
+}
+
+TEST(ConfigurationCardTest, AdviceLinksToTheSectionOfTheRunbookThatItNames) {
+  const std::string card =
+      card_of(Configured{}.nodes({1, 1}).on_disk({.changes = {{.needs_restart = true}}}).story());
+  const std::string runbook = runbook_page({}, {.nonce = "0", .version = "1"});
+  for (const std::string anchor : {"devices", "restarts"}) {
+    EXPECT_THAT(card, HasSubstr("<a href='runbook#" + anchor + "'>"));
+    EXPECT_NE(runbook.find("<h2 id=\"" + anchor + "\">"), std::string::npos) << anchor;
+  }
 }
 
 TEST(ConfigurationCardTest, AHostCannotAddMarkup) {

@@ -66,7 +66,7 @@ struct Case {
 
 std::vector<Case> cases() {
   const QuorumOptions refused = two().with(last_man).with_device("ffsplit", 1).quorum;
-  const SettingChange token{.setting = "totem.token", .next = "5000"};
+  const SettingChange token{.setting = "totem.join", .next = "5000"};
   const SettingChange transport{"totem.transport", "udpu", "knet", true};
   return {
       {"will_not_start", two().on_disk({.error = FileError{7, "totem.version must be 2"}}),
@@ -81,7 +81,7 @@ std::vector<Case> cases() {
        two().on_disk({.is_parsed = true, .listed_twice = ListedTwice{.value = "2"}}),
        "the id 2 twice"},
       {"restart_changes", two().on_disk({.changes = {token}}),
-       R"(totem.token from unset to "5000". Undo the change and reload, or apply it. Give all nodes the same file, and reload it with corosync-cfgtool -R. Go on only if this finding stays. Test)"},
+       R"(totem.join from unset to "5000". Undo the change and reload, or apply it. Give all nodes the same file, and reload it with corosync-cfgtool -R. Go on only if this finding stays. Test)"},
       {"restart_changes", two().on_disk({.changes = {transport, token, token, token, token}}),
        "and 1 more. Undo the change and reload, or apply it. That needs more than a reload."},
       {"restart_changes", two().on_disk({.not_compared = "Permission denied"})},
@@ -161,7 +161,7 @@ std::vector<Case> cases() {
        "takes 45.21 s (token 20.55 s + consensus 24.66 s)"},
       {"slower_than_watchdog", three().timeouts({}, 19900ms, 23880ms)},
       {"slower_than_watchdog", two().timeouts({}, 20000ms, 25001ms),
-       "Lower token until both timeouts together are at most 45 s"},
+       "On Proxmox VE, lower token until both timeouts together are at most 45 s"},
       {"slower_than_watchdog", two().timeouts({}, 20000ms, 25000ms)},
 
       {"consensus_too_short", three().timeouts(5000ms, 5650ms, 5999ms),
@@ -315,6 +315,78 @@ TEST(ChecksTest, NoReloadIsAdvisedThatTakesHalfOfTheVotesAway) {
       EXPECT_EQ(said.find("needs more than a reload") != std::string::npos, votes == 5) << said;
     }
   }
+}
+
+std::string advice_to_apply(Configured running, const Configured& changed,
+                            const std::string& setting = "") {
+  return sentences({"restart_changes", running.on_disk({.changes = {{.setting = setting}},
+                                                        .is_parsed = true,
+                                                        .quorum = changed.quorum,
+                                                        .device = changed.device,
+                                                        .nodes = changed.running.nodes})});
+}
+
+TEST(ChecksTest, OneRuleHoldsForRaisedAndForLoweredVotes) {
+  const std::vector<ListedNode> in_order{{.id = id(1)}, {.id = id(2)}};
+  const std::vector<ListedNode> reversed{{.id = id(2)}, {.id = id(1)}};
+  struct Change {
+    Configured from;
+    Configured to;
+    bool costs_quorum = false;
+  };
+  int number = 0;
+  for (const auto& [from, to, costs_quorum] : std::vector<Change>{
+           {two(), two().nodes({3, 1}), true},
+           {two().nodes({3, 1}), two(), true},
+           {two().nodes({3, 1}), two().nodes({1, 3}), true},
+           {three(), two().nodes({3, 1}), true},
+           {two(), four(), true},
+           {two(), two().nodes({2, 1})},
+           {two(), two().nodes({2, 2})},
+           {two().with(two_node), two().nodes({3, 1}).with(two_node)},
+           {two().listing(in_order).nodes({3, 1}), two().listing(reversed).nodes({1, 3})},
+           {two().with(two_node), three()},
+           {two(), two().with_device("ffsplit", 1)},
+           {four(), two()},
+           {three().expected(9), three()}}) {
+    const std::string said = advice_to_apply(from, to);
+    SCOPED_TRACE(std::to_string(++number) + ": " + said);
+    EXPECT_EQ(said.find("corosync-cfgtool -R") == std::string::npos, costs_quorum);
+  }
+}
+
+TEST(ChecksTest, OnlyAdviceThatAddsADeviceWarnsOfDisklessSbd) {
+  const auto warns = ::testing::HasSubstr("With diskless sbd, a new device can reset all nodes");
+  const Configured with_device = two().with_device("ffsplit", 1);
+  EXPECT_THAT(sentences({"no_fault_tolerance", two()}), warns);
+  EXPECT_THAT(sentences({"even_votes", four()}), warns);
+  EXPECT_THAT(advice_to_apply(two(), with_device), warns);
+  EXPECT_THAT(advice_to_apply(with_device, with_device), Not(warns));
+  EXPECT_THAT(sentences({"no_fault_tolerance", two().nodes({2, 1})}), Not(warns));
+}
+
+TEST(ChecksTest, AnOddNumberOfNodesIsNotToldToUseLms) {
+  EXPECT_THAT(sentences({"device_does_not_fit", three().with_device("ffsplit", 1)}),
+              ::testing::EndsWith("Remove the device, or add a node."));
+}
+
+TEST(ChecksTest, TheCheckOfTheWatchdogSaysFirstThatItIsNotForSbd) {
+  for (const Configured& cluster :
+       {three().timeouts({}, 30s, 36s), two().with_device("ffsplit", 1)}) {
+    const Finding finding =
+        review(cluster.story(), {.watchdog_timeout = 15s}).value().findings.at(0);
+    EXPECT_THAT(finding.advice,
+                ::testing::StartsWith("This check is not for sbd: there, change no timeout, and "
+                                      "remove --fencing.watchdog-timeout. On Proxmox VE, lower "));
+  }
+}
+
+TEST(ChecksTest, ANewTokenTimeoutNeedsASecondReload) {
+  const auto twice = ::testing::HasSubstr("Then reload once more");
+  EXPECT_THAT(sentences({"slower_than_watchdog", three().timeouts({}, 30s, 36s)}), twice);
+  EXPECT_THAT(advice_to_apply(three(), three(), "totem.token"), twice);
+  EXPECT_THAT(advice_to_apply(three(), three(), "totem.token_coefficient"), twice);
+  EXPECT_THAT(advice_to_apply(three(), three(), "totem.window_size"), Not(twice));
 }
 
 TEST(ChecksTest, AThirdNodeHelpsOnlyWithEqualVotes) {

@@ -374,8 +374,7 @@ void do_as_told(File& file, std::string words) {
       {"set expected_votes: N", [](File& to, std::uint32_t votes) { to.expected_votes = votes; }},
       {"set votes: N for the device",
        [](File& to, std::uint32_t votes) { to.device_votes = votes; }},
-      {"set wait_for_all: N", [](File& to, std::uint32_t waits) { to.wait_for_all = waits != 0; }},
-      {"use the algorithm lms", [](File& to, std::uint32_t) { to.algorithm = "lms"; }}};
+      {"set wait_for_all: N", [](File& to, std::uint32_t waits) { to.wait_for_all = waits != 0; }}};
   words[0] = static_cast<char>(std::tolower(words[0]));
   std::uint32_t number = 0;
   if (const auto digits = words.find_first_of("0123456789"); digits != std::string::npos) {
@@ -397,11 +396,12 @@ auto options_of(const Daemon& daemon) {
 // that afterwards, and asks for a restart if a reload leaves other options in force.
 std::vector<Cluster> following(const Cluster& cluster, const std::string& advice) {
   static const std::regex form{
-      R"((?:(?!Test|First)([^.]*)\. ?)?(?:(?:To be safe, also|Also) ([^.]*)\. ?)?((?:That|Test|First|Until) .*)?)"};
+      R"((?:(?!Test|First)([^.]*)\. ?)?(?:(?:To be safe, also|Also) ([^.]*)\. ?)?(?:With diskless sbd[^.]*\. ?)?((?:That|Test|First|Until) .*)?)"};
   static const std::regex either{", (or )?"};
   static const std::regex both{",? and "};
   std::smatch found;
   EXPECT_TRUE(std::regex_match(advice, found, form)) << advice;
+  EXPECT_EQ(has(advice, "dd a quorum device"), has(advice, "With diskless sbd")) << advice;
   std::vector<Cluster> results;
   for (const std::string& choice :
        found[1].matched ? split(found[1], either) : std::vector<std::string>{""}) {
