@@ -92,7 +92,9 @@ foreach(suite bookworm trixie)
   add_test(NAME package_on_${suite}
     COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/package/test_package.py ${suite})
   add_test(NAME readme_on_${suite} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/readme/long_install.py ${suite})
-  set_tests_properties(package_on_${suite} readme_on_${suite} PROPERTIES
+  add_test(NAME neighbours_on_${suite}
+    COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/package/test_neighbours.py ${suite})
+  set_tests_properties(package_on_${suite} neighbours_on_${suite} readme_on_${suite} PROPERTIES
     LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
 endforeach()
 

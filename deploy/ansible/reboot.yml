@@ -22,8 +22,8 @@
       retries: 60
       delay: 10
 
-    # To install updates, add two tasks here: `pcs cluster stop`, and then the installation. An update of corosync may
-    # restart it under the running services.
+    # To install updates, add four tasks here: `pcs cluster disable`, `pcs cluster stop`, the installation, and
+    # `pcs cluster enable`. Debian's packages start a cluster that is enabled, and restart one that runs.
 
     - name: Reboot
       ansible.builtin.reboot:

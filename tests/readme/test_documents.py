@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A reader finds each document from the README, and each one that a message or a comment names."""
+"""A reader finds each document from the README, and each one that a message or a comment names.
+The manual explains each note of may-stop, and its commands for apt are safe on a node."""
 
 import pathlib
 import re
@@ -25,6 +26,20 @@ class DocumentsTest(unittest.TestCase):
                  for name in re.findall(r'\bdocs/[\w-]+\.md', file.read_text(errors='replace'))}
         self.assertIn('docs/build.md', named)
         self.assertEqual(named - documents(), set())
+
+    def test_the_manual_says_what_to_do_about_each_note_of_may_stop(self):
+        codes = set(re.findall(r'\badd\(\s*"(\w+)"', (ROOT / 'exporter/status/may_stop.cpp').read_text()))
+        notes = (ROOT / 'docs/may-stop.md').read_text().split('\n## Notes\n')[1]
+        listed = re.findall(r'`(\w+)`', ''.join(re.findall(r'(?m)^\|([^|]+)\|.+\|.+\|$', notes)))
+        self.assertIn('line_unproven', codes)
+        self.assertCountEqual(listed, codes)
+
+    def test_no_apt_command_lets_needrestart_restart_the_cluster(self):
+        command = re.compile(r'(NEEDRESTART_SUSPEND=1 )?\bapt(?:-get)? (?:-\S+ )*(?:(?:re)?install|\w*remove|purge)\b')
+        found = [(name, each) for name in [*documents(), 'deploy/repository']
+                 for each in command.finditer((ROOT / name).read_text())]
+        self.assertIn('README.md', dict(found))
+        self.assertEqual([f'{name}: {each[0]}' for name, each in found if not each[1]], [])
 
 
 if __name__ == '__main__':
