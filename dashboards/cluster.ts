@@ -214,7 +214,7 @@ function links(builder: dashboard.DashboardBuilder): void {
       .unit('s'))
     .withPanel(p.lines({
       title: 'MTU',
-      description: 'The largest packet that fits through a link, from the node with the lowest value. Normal: constant, and the same for all nodes on a link. There is no value for some seconds after corosync starts. Lower than before: the network between the nodes has changed.',
+      description: 'The largest payload that fits through a link, from the node with the lowest value. It is less than the MTU of the interface, such as 1397 of 1500. Normal: constant, and the same for all nodes on a link. There is no value for some seconds after corosync starts. Lower than before: the network between the nodes has changed.',
     }, { width: 8, height: 8 }, p.over(
       ask.of('min', ask.series('corosync_link_mtu_bytes'), 'node', 'link'), '{{node}}, link {{link}}'))
       .unit('none'))

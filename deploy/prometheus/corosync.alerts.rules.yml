@@ -1013,8 +1013,8 @@ groups:
         annotations:
           summary: The MTU of a link is lower than before, or lower than in the other direction.
           description: >-
-            Link {{ $labels.link }} from {{ $labels.instance }} of cluster {{ $labels.cluster }} to {{ $labels.node }} has an MTU of {{ $value }} bytes.
-            Compare the MTU of its interfaces and switch ports.
+            Link {{ $labels.link }} from {{ $labels.instance }} of cluster {{ $labels.cluster }} to {{ $labels.node }} carries {{ $value }} bytes of payload in a packet.
+            Even on a healthy link, that is less than the interface's MTU. Check that all its interfaces and switch ports have the same MTU.
           runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynclinkmtulow
 
       # More than 1 % of the sent and received messages, as on the status page, because a node also resends those of

@@ -327,8 +327,9 @@ inline constexpr auto links_table = std::to_array<Description>({
     {.name = "corosync_link_mtu_bytes",
      .labels = "node_id node link",
      .lifetime = Lifetime::reading,
-     .help = "Measured MTU of the link to the node.",
-     .more = "Absent before the first measurement."},
+     .help = "Largest payload that knet has measured for the link; less than the interface's MTU.",
+     .more = "A healthy link with an MTU of 1500, IPv4, aes256 and sha256 shows 1397. Absent "
+             "before the first measurement."},
     {.name = "corosync_link_latency_seconds",
      .labels = "node_id node link",
      .lifetime = Lifetime::reading,

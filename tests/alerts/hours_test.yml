@@ -58,7 +58,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, from: "1", node_id: "2", node: node2, link: "1"}
             exp_annotations:
               summary: The MTU of a link is lower than before, or lower than in the other direction.
-              description: "Link 1 from a:1 of cluster east to node2 has an MTU of 945 bytes. Compare the MTU of its interfaces and switch ports."
+              description: "Link 1 from a:1 of cluster east to node2 carries 945 bytes of payload in a packet. Even on a healthy link, that is less than the interface's MTU. Check that all its interfaces and switch ports have the same MTU."
               runbook_url: http://a:1/runbook#corosynclinkmtulow
 
   # The MTU in the other direction is unknown, because no exporter runs there.
@@ -77,7 +77,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, from: "1", node_id: "2", node: node2, link: "0"}
             exp_annotations:
               summary: The MTU of a link is lower than before, or lower than in the other direction.
-              description: "Link 0 from a:1 of cluster east to node2 has an MTU of 1446 bytes. Compare the MTU of its interfaces and switch ports."
+              description: "Link 0 from a:1 of cluster east to node2 carries 1446 bytes of payload in a packet. Even on a healthy link, that is less than the interface's MTU. Check that all its interfaces and switch ports have the same MTU."
               runbook_url: http://a:1/runbook#corosynclinkmtulow
 
   - name: the quorum device was stopped on all nodes for two hours, then taken out of the configuration
