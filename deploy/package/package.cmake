@@ -76,6 +76,12 @@ add_custom_command( # as the changelog is packed
   COMMAND sed "s/(CHANGELOG.md)/(CHANGELOG.md.gz)/" ${PROJECT_SOURCE_DIR}/README.md > ${generated}/README.md
   DEPENDS ${PROJECT_SOURCE_DIR}/README.md
   VERBATIM)
+add_custom_command( # without its links to the sources, which are not installed
+  OUTPUT ${generated}/ARCHITECTURE.md
+  COMMAND sed -E [=[s#\[[a-z_/.]+\]\(((exporter|tests)/[^)]+)\)#\1#g]=] ${PROJECT_SOURCE_DIR}/ARCHITECTURE.md
+    > ${generated}/ARCHITECTURE.md
+  DEPENDS ${PROJECT_SOURCE_DIR}/ARCHITECTURE.md
+  VERBATIM)
 file(READ ${CMAKE_CURRENT_LIST_DIR}/copyright copyright)
 if(COROSYNC_EXPORTER_PORTABLE)
   file(READ ${CMAKE_CURRENT_LIST_DIR}/copyright-portable more)
@@ -110,7 +116,7 @@ add_custom_command(
   DEPENDS ${console_sources}
   VERBATIM)
 
-add_custom_target(package_files ALL DEPENDS ${generated}/README.md ${rules} ${console}
+add_custom_target(package_files ALL DEPENDS ${generated}/README.md ${generated}/ARCHITECTURE.md ${rules} ${console}
   ${generated}/corosync-exporter.8.gz ${generated}/changelog.gz ${generated}/CHANGELOG.md.gz)
 
 # ---- Where it goes ------------------------------------------------------------------------------
@@ -138,7 +144,7 @@ install(FILES ${generated}/corosync-exporter.8.gz DESTINATION ${CMAKE_INSTALL_MA
 install(FILES ${generated}/copyright ${generated}/changelog.gz ${generated}/CHANGELOG.md.gz DESTINATION ${doc})
 
 # The documents lie as in the source, so that their links hold.
-install(FILES ${generated}/README.md ARCHITECTURE.md CONTRIBUTING.md HACKING.md
+install(FILES ${generated}/README.md ${generated}/ARCHITECTURE.md CONTRIBUTING.md HACKING.md
   ${security} Dockerfile DESTINATION ${doc})
 install(DIRECTORY docs DESTINATION ${doc})
 install(FILES dashboards/README.md DESTINATION ${doc}/dashboards)

@@ -27,6 +27,13 @@ class DocumentsTest(unittest.TestCase):
         self.assertIn('docs/build.md', named)
         self.assertEqual(named - documents(), set())
 
+    def test_the_functions_in_the_flow_of_data_are_in_the_linked_files(self):
+        found = re.findall(r'(?:`(\w+)` and )?`([\w:]+)` in \[[^]]+\]\(([^)]+)\)',
+                           (ROOT / 'ARCHITECTURE.md').read_text())
+        self.assertIn('exporter/watch/subscription.cpp', [file for *_, file in found])
+        self.assertEqual([name for *names, file in found for name in names
+                          if name and f' {name}(' not in (ROOT / file).read_text()], [])
+
     def test_the_manual_says_what_to_do_about_each_note_of_may_stop(self):
         codes = set(re.findall(r'\badd\(\s*"(\w+)"', (ROOT / 'exporter/status/may_stop.cpp').read_text()))
         notes = (ROOT / 'docs/may-stop.md').read_text().split('\n## Notes\n')[1]
