@@ -248,6 +248,9 @@ std::optional<Cause> doubt_about(const Partition& partition, const Remaining& re
   if (std::ranges::any_of(partition.unlisted, remains)) {
     return Cause::unknown_member;
   }
+  if (std::ranges::any_of(partition.maybe_unlisted, remains)) {
+    return Cause::not_read;
+  }
   if (std::ranges::any_of(partition.unreachable, remains)) {
     return Cause::unreachable;
   }
@@ -363,7 +366,9 @@ std::variant<Partition, Cause> partition_of(const View& view) {
       return Cause::not_read;
     }
     partition.members[id] = voter->second.votes;
-    if (view.is_unlisted(id)) {
+    if (const auto unlisted = view.unlisted(id); !unlisted.has_value()) {
+      partition.maybe_unlisted.push_back(id);
+    } else if (*unlisted) {
       partition.unlisted.push_back(id);
     }
     if (view.reachable(id) == false) {

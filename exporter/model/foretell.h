@@ -50,7 +50,8 @@ struct Partition {
   // Members that are not in this node's node list. It cannot send to them, so the ring may hold
   // only through a node that stops.
   std::vector<NodeId> unlisted{};
-  bool is_proven = true;  // the membership is settled
+  std::vector<NodeId> maybe_unlisted{};  // they have joined since the node list was read
+  bool is_proven = true;                 // the membership is settled
   // Signs that it has not been for long. Corosync drops a dead node only after the token and
   // consensus timeouts, which may be a minute.
   std::vector<NodeId> unreachable{};  // members to which no link is up
@@ -70,7 +71,7 @@ enum class Cause {
   not_connected,   // or corosync is silent
   no_quorum,       // this node is not quorate, or there is no quorum provider
   forming,         // a new membership is forming
-  not_read,        // the votes of this membership are not known yet
+  not_read,        // the votes or the node list of this membership are not known yet
   busy,            // corosync did not answer the last reading, so it may hang
   no_proof,        // that the membership is settled
   unreachable,     // a member that would remain may be gone already

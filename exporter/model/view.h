@@ -37,9 +37,14 @@ class View {
   [[nodiscard]] bool is_missing(NodeId id) const {
     return member(id) == false && (listed_ == 0 || state_.nodes.at(id).configured);
   }
-  // It is a member, and the node list lacks it.
-  [[nodiscard]] bool is_unlisted(NodeId id) const {
-    return member(id) == true && listed_ != 0 && !state_.nodes.at(id).configured;
+  // Whether it is a member that the node list lacks. Unknown for a member without a name, which has
+  // joined since the node list was read.
+  [[nodiscard]] std::optional<bool> unlisted(NodeId id) const {
+    if (member(id) != true || listed_ == 0) {
+      return false;
+    }
+    const Node& node = state_.nodes.at(id);
+    return node.name ? std::optional{!node.configured} : std::nullopt;
   }
   [[nodiscard]] std::size_t listed() const { return listed_; }
 

@@ -76,8 +76,7 @@ std::vector<NodeView> nodes_of(const View& view) {
                      .configured = node.configured,
                      .member = view.member(id),
                      .missing = view.is_missing(id),
-                     // A node without a name has joined since the node list was read.
-                     .unlisted = view.is_unlisted(id) && node.name,
+                     .unlisted = view.unlisted(id) == true,
                      .outdated = older_version(view, id, node),
                      .votes = view.votes_of(id),
                      .reachable = view.reachable(id),

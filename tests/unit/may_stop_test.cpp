@@ -118,6 +118,19 @@ TEST(MayStopTest, AMemberOutsideOfTheNodeListIsCountedAndPreventsAYes) {
   EXPECT_THAT(seen.page(), HasSubstr("10.0.0.4 (id 4) is a member, but is not in"));
 }
 
+// After a node has joined, the votes are read before the node list.
+TEST(MayStopTest, ANewMemberPreventsAYesButIsNotCalledUnknownUntilTheNodeListIsRead) {
+  Seen seen{4, 4};
+  seen.reading.nodes.erase(id(4));
+  EXPECT_EQ(seen.answer("node3"), "unknown not_read");
+  EXPECT_EQ(seen.answer("4"), "yes votes") << "the others know each other";
+  EXPECT_THAT(seen.page(), Not(HasSubstr("is a member, but is not in")));
+
+  seen.votes.expected = 6;
+  seen.votes.required = 4;
+  EXPECT_EQ(seen.answer("node3"), "no votes") << "a no remains";
+}
+
 TEST(MayStopTest, WithoutANodeListNoMemberIsUnknown) {
   Seen seen{3, 3};
   for (auto& [node, configured] : seen.reading.nodes) {
