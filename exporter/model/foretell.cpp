@@ -402,7 +402,7 @@ Foretold foretell(const View& view, const std::vector<std::string>& names, Stop 
 }
 
 Concerns concerns_about(const View& view, const std::vector<std::string>& names, SteadyTime now,
-                        const std::vector<std::string>& host_names) {
+                        const Machine& machine) {
   constexpr std::chrono::minutes young{1};
   Concerns concerns;
   if (!view.is_up()) {
@@ -424,11 +424,16 @@ Concerns concerns_about(const View& view, const std::vector<std::string>& names,
   if (self && std::ranges::count(*stopping, *self) != 0) {
     concerns.next_start =
         view.next_start() != nullptr ? view.state().present->next_start : std::nullopt;
-    concerns.mistaken_for = mistaken_for(view, host_names);
+    concerns.mistaken_for = mistaken_for(view, machine.host_names);
     concerns.may_reload_have_failed = running != nullptr && running->may_reload_have_failed &&
                                       !(concerns.next_start && concerns.next_start->is_parsed);
-  } else if (self && view.clients() != nullptr && !view.clients()->stuck.empty()) {
-    concerns.has_stuck_client = label_of(view, *self);
+  } else if (self) {
+    if (view.clients() != nullptr && !view.clients()->stuck.empty()) {
+      concerns.has_stuck_client = label_of(view, *self);
+    }
+    if (machine.disk_fails) {
+      concerns.has_failing_disk = label_of(view, *self);
+    }
   }
   for (const NodeId id : *stopping) {
     if (view.newer_version_than(id)) {
@@ -450,9 +455,10 @@ Concerns concerns_about(const View& view, const std::vector<std::string>& names,
   return concerns;
 }
 
-Answer answer_about(const View& view, const std::vector<std::string>& names, SteadyTime now) {
+Answer answer_about(const View& view, const std::vector<std::string>& names, SteadyTime now,
+                    const Machine& machine) {
   return {.foretold = foretell(view, names, Stop::clean),
-          .concerns = concerns_about(view, names, now),
+          .concerns = concerns_about(view, names, now, machine),
           .stopping = members_named(view, names)};
 }
 

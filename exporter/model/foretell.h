@@ -129,6 +129,8 @@ struct Concerns {
   bool are_links_unknown = false;            // although there are several
   // After the next change of the membership, its peers on all nodes would wait for it.
   std::optional<std::string> has_stuck_client{};  // the name of this node, unless it stops
+  // Corosync stores the id of each new ring, and exits if it cannot (corosync_ring_id_store).
+  std::optional<std::string> has_failing_disk{};  // the same
   // Corosync may not start again. All but the last are known only of this node, but all nodes
   // should have the same file.
   bool is_configuration_unknown = false;
@@ -141,11 +143,14 @@ struct Concerns {
   std::vector<std::string> outdated{};  // names of stopping nodes with an old totem.config_version
   bool operator==(const Concerns&) const = default;
 };
-// `names` as above; `host_names` are this machine's, if known. Empty while corosync does not
-// answer.
+// What the caller knows about this machine.
+struct Machine {
+  std::vector<std::string> host_names{};
+  bool disk_fails = false;
+};
+// `names` as above. Empty while corosync does not answer.
 [[nodiscard]] Concerns concerns_about(const View& view, const std::vector<std::string>& names,
-                                      SteadyTime now,
-                                      const std::vector<std::string>& host_names = {});
+                                      SteadyTime now, const Machine& machine = {});
 
 // All of the above, for a clean stop.
 struct Answer {
@@ -154,6 +159,6 @@ struct Answer {
   std::optional<std::vector<NodeId>> stopping{};
 };
 [[nodiscard]] Answer answer_about(const View& view, const std::vector<std::string>& names,
-                                  SteadyTime now);
+                                  SteadyTime now, const Machine& machine = {});
 
 }  // namespace corosync_exporter::model

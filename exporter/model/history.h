@@ -6,6 +6,7 @@
 // (boot_clock.h).
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -38,11 +39,19 @@ struct History {
 
 // The record of a running exporter, at one moment.
 struct Storage {
-  std::optional<bool> up{};  // empty until the first write has ended
-  std::string problem{};     // why it is not up
-  Duration unsynced{};       // the age of the oldest entry that is not on the disk yet
+  std::optional<bool> up{};     // empty until the first write has ended
+  std::string problem{};        // why it is not up
+  bool is_of_the_disk = false;  // the problem; not, for example, a wrong owner
+  Duration unsynced{};          // the age of the oldest entry that is not on the disk yet
   std::uint64_t dropped = 0;
   std::shared_ptr<const History> history{};  // null until the record has been read
+
+  // While writes fail, entries also get old on a sound disk.
+  [[nodiscard]] bool stalls() const {
+    constexpr std::chrono::seconds patience{10};
+    return up != false && unsynced >= patience;
+  }
+  [[nodiscard]] bool disk_fails() const { return is_of_the_disk || stalls(); }
 };
 
 // Takes the entries of a record, oldest first.

@@ -138,8 +138,9 @@ web::Response may_stop(const EndpointData& data, std::string_view query) {
   const auto snapshot = newest(data);
   const SteadyTime now = current_moment().steady;
   const model::View view{snapshot->state, now};
+  const bool disk_fails = data.recorder != nullptr && data.recorder->storage(now).disk_fails();
   try {
-    return answer_to(answer_about(view, names, now), view);
+    return answer_to(answer_about(view, names, now, {.disk_fails = disk_fails}), view);
   } catch (const model::NoSuchMember& error) {
     return json(web::not_found, status::may_stop_error(error.what()));
   }

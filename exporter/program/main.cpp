@@ -305,7 +305,7 @@ int print_may_stop(const Options& options, const Logger& log) try {
     model::Concerns concerns;
     try {
       foretold = foretell(view, names, model::Stop::clean);
-      concerns = concerns_about(view, names, now, config::host_names());
+      concerns = concerns_about(view, names, now, {.host_names = config::host_names()});
     } catch (const model::NoSuchMember& error) {
       complain(UsageError{std::string{"--may-stop: "} + error.what()});
       return exit_usage;

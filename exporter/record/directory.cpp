@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <string>
 #include <system_error>
@@ -56,6 +57,13 @@ void fail_to(const char* action, const std::filesystem::path& path) {
   const int error = errno;
   throw std::system_error{error, std::generic_category(),
                           std::string{"cannot "} + action + " " + path.string()};
+}
+
+bool is_of_the_disk(const std::exception& error) {
+  // ext4 and XFS report a damaged file system with the last two.
+  constexpr std::array codes{EROFS, ENOSPC, EDQUOT, EIO, EUCLEAN, EBADMSG};
+  const auto* const failure = dynamic_cast<const std::system_error*>(&error);
+  return failure != nullptr && std::ranges::count(codes, failure->code().value()) != 0;
 }
 
 std::vector<Segment> segments_in(const std::filesystem::path& directory) {

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <exception>
 #include <filesystem>
 #include <optional>
 #include <vector>
@@ -17,6 +18,9 @@ namespace corosync_exporter::record {
 
 // Throws the error in errno, as "cannot write /path: No space left on device".
 [[noreturn]] void fail_to(const char* action, const std::filesystem::path& path);
+
+// Whether the error says that the disk is read-only, full or faulty.
+[[nodiscard]] bool is_of_the_disk(const std::exception& error);
 
 // Sorted by number. Files with other names are not part of the record.
 [[nodiscard]] std::vector<Segment> segments_in(const std::filesystem::path& directory);

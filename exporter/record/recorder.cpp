@@ -160,7 +160,7 @@ void Recorder::try_to_write() try {
   write_all();
 } catch (const std::exception& error) {
   retry_at_ = current_moment().steady + settings_.retry_after;
-  report(error.what());
+  report(&error);
 }
 
 void Recorder::load() {
@@ -225,7 +225,7 @@ void Recorder::write_all() {
     }
     const auto written = static_cast<std::ptrdiff_t>(writer_->append(writing_));
     writing_.erase(writing_.begin(), writing_.begin() + written);
-    report(std::nullopt);
+    report(nullptr);
   }
 }
 
@@ -255,18 +255,20 @@ void Recorder::write_clean_end() try {
              {{"error", error.what()}});
 }
 
-// Logs each problem once.
-void Recorder::report(std::optional<std::string> problem) {
+// Logs each problem once. `error` is null after a success.
+void Recorder::report(const std::exception* error) {
+  const std::string problem = error != nullptr ? error->what() : "";
   {
     const Lock lock{mutex_};
-    storage_.up = !problem;
-    if (std::exchange(storage_.problem, problem.value_or("")) == problem.value_or("")) {
+    storage_.up = error == nullptr;
+    storage_.is_of_the_disk = error != nullptr && is_of_the_disk(*error);
+    if (std::exchange(storage_.problem, problem) == problem) {
       return;
     }
   }
-  if (problem) {
+  if (error != nullptr) {
     log_.error("cannot write the record; the exporter goes on without it, and tries again",
-               {{"error", *problem}});
+               {{"error", problem}});
   } else {
     log_.info("the record is written again");
   }

@@ -86,7 +86,7 @@ class Recorder {
   void try_to_write();
   void write_all();
   void write_clean_end();
-  void report(std::optional<std::string> problem);
+  void report(const std::exception* error);
   void fetch_one();
   [[nodiscard]] std::optional<File> fetch(std::optional<Segment> after, Duration& patience);
 

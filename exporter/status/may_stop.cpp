@@ -100,6 +100,11 @@ std::vector<Note> notes_of(const model::Concerns& concerns) {
     add("client_stuck", "a client of corosync on " + *concerns.has_stuck_client +
                             " does not read its messages, so its peers may hang after the stop");
   }
+  if (concerns.has_failing_disk) {
+    add("disk_fails", "the disk of " + *concerns.has_failing_disk +
+                          " is read-only, full, faulty or stalled, so corosync there may exit or "
+                          "hang after the stop; repair that disk first");
+  }
   const std::string warning = "the node may not come back: ";
   if (concerns.is_configuration_unknown) {
     add("configuration_unknown",

@@ -456,8 +456,7 @@ Status status_of(const Snapshot& snapshot, Moment now, std::optional<SteadyTime>
 }
 
 void add_storage(Status& status, Storage storage) {
-  constexpr auto stalled = 10s;
-  if (storage.up == false || storage.unsynced >= stalled) {
+  if (storage.up == false || storage.stalls()) {
     status.warnings.push_back(
         {.kind = WarningKind::storage_fails,
          .message = "The newest events would not survive a reset: " +

@@ -85,6 +85,19 @@ class Machine:
         finally:
             self._run('mount', '-o', 'remount,rw', self._disk)
 
+    def abort(self):
+        """ext4 turns read-only for good, as after an error of its disk."""
+        self._run('mount', '-o', 'remount,errors=remount-ro,abort', self._disk)
+
+    @contextlib.contextmanager
+    def holding_the_ring_id(self):
+        """Corosync keeps its state on this disk, too."""
+        self._run('mount', '--bind', self._disk, '/var/lib/corosync')
+        try:
+            yield
+        finally:
+            self._run('umount', '/var/lib/corosync')
+
     @contextlib.contextmanager
     def full(self):
         filler = self.outside(self._disk / 'filler')

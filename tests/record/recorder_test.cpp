@@ -5,11 +5,13 @@
 
 #include <gmock/gmock.h>
 
+#include <cerrno>
 #include <filesystem>
 #include <fstream>
 #include <functional>
 #include <memory>
 #include <string>
+#include <system_error>
 #include <thread>
 #include <vector>
 
@@ -18,6 +20,7 @@
 #include "file_size_limit.h"
 #include "model/incident.h"
 #include "record/boot_status.h"
+#include "record/directory.h"
 #include "temporary.h"
 
 namespace corosync_exporter::record {
@@ -175,6 +178,7 @@ TEST_F(RecorderTest, ASecondExporterWaitsForTheFirst) {
   EXPECT_EQ(refused.problem, "another exporter uses " + path.string());
   EXPECT_GE(refused.unsynced, 1s);
   EXPECT_EQ(refused.history, nullptr);
+  EXPECT_FALSE(other->storage(current_moment().steady + 1h).disk_fails());
 
   finish(*one);
   one.reset();
@@ -183,6 +187,21 @@ TEST_F(RecorderTest, ASecondExporterWaitsForTheFirst) {
               ::testing::ElementsAre("exporter_started", "exporter_stopped", "exporter_started",
                                      "quorum_lost"));
   EXPECT_EQ(logged("cannot write the record"), 1);
+}
+
+TEST(StorageTest, OnlySomeErrorsAreThoseOfTheDisk) {
+  for (const int code : {EROFS, ENOSPC, EDQUOT, EIO, EUCLEAN, EBADMSG}) {
+    EXPECT_TRUE(is_of_the_disk(std::system_error{code, std::generic_category()})) << code;
+  }
+  for (const int code : {EACCES, EPERM, ENOENT, ENOTDIR, EMFILE, ENOMEM, EFBIG}) {
+    EXPECT_FALSE(is_of_the_disk(std::system_error{code, std::generic_category()})) << code;
+  }
+}
+
+TEST(StorageTest, AWriteThatTakesTenSecondsIsAFailingDisk) {
+  EXPECT_FALSE((Storage{.up = true, .unsynced = 9s}.disk_fails()));
+  EXPECT_TRUE((Storage{.up = true, .unsynced = 10s}.disk_fails()));
+  EXPECT_TRUE(Storage{.unsynced = 10s}.disk_fails()) << "the first write";
 }
 
 TEST_F(RecorderTest, EntriesThatDoNotFitIntoTheQueueAreCountedAndMarked) {

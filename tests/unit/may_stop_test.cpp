@@ -302,6 +302,19 @@ TEST(MayStopTest, EachConcernHasItsCodeAndNamesItsSubject) {
               AllOf(StartsWith("config_outdated: "), HasSubstr("is lower on a than")));
 }
 
+TEST(MayStopTest, AFailingDiskIsANoteOnlyIfItsNodeRemains) {
+  const Story story = Seen{3, 3}.story();
+  const auto notes = [&](const std::vector<std::string>& stopping, bool disk_fails) {
+    const SteadyTime now = story.now().steady;
+    return in_words(
+        answer_about(View{story.state(), now}, stopping, now, {.disk_fails = disk_fails}).concerns);
+  };
+  EXPECT_THAT(notes({"node2"}, true), ElementsAre(StartsWith("the disk of node1 is")));
+  EXPECT_THAT(notes({"node2"}, false), IsEmpty());
+  EXPECT_THAT(notes({}, true), IsEmpty());
+  EXPECT_THAT(notes({"node2", "node1"}, true), IsEmpty());
+}
+
 TEST(MayStopTest, AHostNameThatFitsAnotherEntryIsANote) {
   NextStart next{.is_parsed = true,
                  .nodes = {{.id = id(2), .name = "db.west.example"},
@@ -311,7 +324,8 @@ TEST(MayStopTest, AHostNameThatFitsAnotherEntryIsANote) {
   const auto notes = [&](const std::string& host, const std::string& stopping = "node1") {
     const Story story = Seen{3, 3}.story().then(NextStartRead{next});
     const SteadyTime now = story.now().steady;
-    return in_words(concerns_about(View{story.state(), now}, {stopping}, now, {"other", host}));
+    return in_words(
+        concerns_about(View{story.state(), now}, {stopping}, now, {.host_names = {"other", host}}));
   };
   const std::map<std::string, std::string> taken{
       {"db.west.example", "2"}, {"db", "2"}, {"gamma.example", "3"}, {"delta", "4"}};
