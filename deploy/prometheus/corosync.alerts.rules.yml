@@ -14,6 +14,7 @@
 #   `max by (job, instance)` and the times of the samples keep a rule right then.
 # - A ruler may add a label to all that it records. So a match of a recorded series with any other has `on`.
 # - `1 + 0 * x` is 1 wherever x exists. VictoriaMetrics's sgn(x) also gives a result where x has ended.
+# - An alert must outlast those that it inhibits, or they notify when the fault is over. `keep_firing_for` helps there.
 # - reReplaceAll adds the exporter's default port to a link if `instance` has none.
 #
 # docs/alert-design.md explains the alerts on a loss of quorum, the series `…:open`, the shortcuts and the constants.
@@ -117,6 +118,8 @@ groups:
       - alert: CorosyncExporterDown
         expr: |
           (instance:corosync_exporter:up == 0) * on (job, instance) group_left (checksum) topk by (job, instance) (1, instance:corosync_target:info)
+          # The recorded series may be one evaluation behind.
+          and on (job, instance) up == 0
           unless on (job, cluster, checksum) (job_cluster:corosync_outage:open == 0 or job_cluster:corosync_sight_lost:open == 0)
         # A reboot should take less than five minutes.
         for: 5m
@@ -192,6 +195,30 @@ groups:
           # Otherwise the last value, or 0 with quorum.
           or (last_over_time(instance:corosync_long_loss:open[1h]) != 0) * on (job, instance) group_left ()
           (0 * group by (job, instance) (corosync_up == 1 unless corosync_quorate == 0) or group by (job, instance) (instance:corosync_target:info))
+
+      # A node without quorum misses all others, so it does not count.
+      - alert: CorosyncMemberMissing
+        expr: |
+          min by (job, cluster, node_id, node, kept_labels) (
+            (corosync_node_member == 0 unless on (job, instance) corosync_quorate == 0)
+            * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+            # It inhibits CorosyncExporterDown, so after a return it waits up to three minutes for that node's exporter.
+            or 0 * (max_over_time(corosync_node_missing_seconds[3m]) > 180)
+            * on (job, instance) group_left (cluster) instance:corosync_cluster:info
+            and on (job, cluster, node_id, node) instance:corosync_exporter:up == 0
+          )
+          # It resolves with CorosyncQuorumLost at the latest. For that, both must be in one group.
+          unless on (job, cluster, node_id, node) instance:corosync_long_loss:open == 0
+        # After CorosyncDown and CorosyncQuorumLost, because they inhibit it.
+        for: 3m
+        labels:
+          severity: warning
+        annotations:
+          summary: A configured node is not a member of the cluster.
+          description: >-
+            {{ $labels.node }} (id {{ $labels.node_id }}) is not a member of cluster {{ $labels.cluster }}.
+            Check that it is on, and that corosync runs there.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncmembermissing"
 
       - alert: CorosyncQuorumLost
         expr: |
@@ -387,6 +414,7 @@ groups:
             (corosync_exporter_connect_blocked or corosync_exporter_silence_seconds or corosync_exporter_call_in_flight_seconds > 10)
           )
           * on (job, instance) group_left (cluster, node_id, node) instance:corosync_node:info
+        keep_firing_for: 2m
         labels:
           severity: warning
         annotations:
@@ -431,6 +459,7 @@ groups:
           )
         # Before the alerts that compare the nodes of a cluster, because it inhibits them.
         for: 9m
+        keep_firing_for: 1m
         labels:
           severity: warning
         annotations:
@@ -466,6 +495,7 @@ groups:
           )
           * on (job, cluster) group_right group by (job, cluster, kept_labels) (instance:corosync_target:info)
         for: 10m
+        keep_firing_for: 1m
         labels:
           severity: warning
         annotations:
@@ -478,6 +508,7 @@ groups:
       - alert: CorosyncReloadFailed
         expr: (corosync_config_last_reload_successful == 0) * on (job, instance) group_left (cluster) instance:corosync_cluster:info
         for: 5m
+        keep_firing_for: 1m
         labels:
           severity: warning
         annotations:
@@ -717,24 +748,6 @@ groups:
             Look for lost packets or a hanging quorum device in journalctl -u corosync.
           runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncsyncstuck"
 
-      # A node without quorum misses all others, so it does not count.
-      - alert: CorosyncMemberMissing
-        expr: |
-          min by (job, cluster, node_id, node, kept_labels) (
-            (corosync_node_member == 0 unless on (job, instance) corosync_quorate == 0)
-            * on (job, instance) group_left (cluster) instance:corosync_cluster:info
-          )
-        # After CorosyncDown and CorosyncQuorumLost, because they inhibit it.
-        for: 3m
-        labels:
-          severity: warning
-        annotations:
-          summary: A configured node is not a member of the cluster.
-          description: >-
-            {{ $labels.node }} (id {{ $labels.node_id }}) is not a member of cluster {{ $labels.cluster }}.
-            Check that it is on, and that corosync runs there.
-          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncmembermissing"
-
       # More than three times. The threshold is 3.5, here and below, because increase() extrapolates.
       - alert: CorosyncMembershipFlapping
         expr: |
@@ -742,6 +755,7 @@ groups:
             instance:corosync_target:info * on (job, instance) group_left
             max by (job, instance) (increase(corosync_node_leaves_total[30m]) > 3.5)
           )
+        keep_firing_for: 2m
         labels:
           severity: warning
         annotations:
@@ -927,7 +941,12 @@ groups:
       - alert: CorosyncReadingFails
         expr: |
           (
-            (corosync_exporter_source_up == 0 or corosync_exporter_source_age_seconds > 300)
+            (
+              corosync_exporter_source_up == 0 or corosync_exporter_source_age_seconds > 300
+              # The readings may resume only after CorosyncSyncStuck has resolved.
+              unless on (job, instance)
+              (corosync_membership_unsettled_seconds == 0 and max_over_time(corosync_membership_unsettled_seconds[3m]) > 120)
+            )
             and on (job, instance) corosync_up == 1
           )
           * on (job, instance) group_left (cluster) instance:corosync_cluster:info

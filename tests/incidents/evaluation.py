@@ -31,10 +31,10 @@ _RECORDED = re.compile(r'\w+:\w+:\w+')
 _SECONDS = {'h': 3600, 'm': 60, 's': 1}
 
 
-def groups_of(directory, files=FILES):
-    """The groups, with only ALERTS and the recording rules that they need, because each rule takes time."""
+def groups_of(directory, files=FILES, alerts=ALERTS):
+    """The groups, with only these alerts and the recording rules that they need, because each rule takes time."""
     groups = [group for file in files for group in yaml.safe_load((directory / file).read_text())['groups']]
-    names, more = set(), {f'Corosync{name}' for name in ALERTS}
+    names, more = set(), {f'Corosync{name}' for name in alerts}
     while more - names:
         names |= more
         needed = [group | {'rules': [rule for rule in group['rules'] if _name(rule) in names]} for group in groups]

@@ -130,6 +130,17 @@ class Incident:
         return set(page)
 
 
+class Scripted(Incident):
+    """These steps happen to three nodes. No scrape fails by chance."""
+
+    def __init__(self, watch, number, name, steps):
+        super().__init__(random.Random(number), watch, number, lambda *_: steps,
+                         Cluster(name, {id: f'node{id}' for id in (1, 2, 3)}), is_labelled=False)
+
+    def _losses_of(self, dice):
+        return set()
+
+
 def _timed(story, now):
     steps = collections.defaultdict(list)
     for step in story:

@@ -6,7 +6,6 @@ Alertmanager drops an alert that resolves meanwhile. So another one must still f
 """
 
 import collections
-import random
 import shutil
 import sys
 import unittest
@@ -20,8 +19,7 @@ except ImportError:
 
 import evaluation
 import notifications
-from cluster import Cluster
-from incident import Incident, Watch
+from incident import Scripted, Watch
 
 EXAMPLES = Path(__file__).resolve().parents[2] / 'deploy' / 'prometheus'
 UPLINK_SECONDS = 8 * 60
@@ -46,17 +44,6 @@ STORIES = {
 }
 
 
-class Scripted(Incident):
-    """No scrape fails by chance."""
-
-    def __init__(self, watch, number, name):
-        super().__init__(random.Random(number), watch, number, lambda *_: STORIES[name],
-                         Cluster(name, {id: f'node{id}' for id in (1, 2, 3)}), is_labelled=False)
-
-    def _losses_of(self, dice):
-        return set()
-
-
 Outcome = collections.namedtuple('Outcome', 'is_paged warned lasting')
 
 
@@ -73,7 +60,7 @@ class FullRulesTest(unittest.TestCase):
     def outcomes(cls, host, *names):
         """All in one job. `warned` are the nodes of CorosyncQuorumLostBriefly, `lasting` the alerts that get out."""
         watch = Watch(cls.INTERVAL, 2400, range(0), cls.INTERVAL, host=host)
-        incidents = [Scripted(watch, number, name) for number, name in enumerate(names)]
+        incidents = [Scripted(watch, number, name, STORIES[name]) for number, name in enumerate(names)]
         firing = evaluation.firing(cls.GROUPS, [group['name'] for group in cls.GROUPS], watch,
                                    {name: samples for one in incidents for name, samples in one.series().items()})
         inhibitions = yaml.safe_load((EXAMPLES / 'alertmanager.yml').read_text())['inhibit_rules']
