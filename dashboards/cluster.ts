@@ -249,7 +249,7 @@ function totem(builder: dashboard.DashboardBuilder): void {
       .mappings(mapping(words.fault)))
     .withPanel(p.list({
       title: 'Scheduling pauses',
-      description: 'The last time that corosync did not run for about half of the token timeout, or longer, because the machine was overloaded, or because a virtual machine was paused. Normal: none.',
+      description: 'The last time that corosync did not run for about half of the token timeout, or longer. Possible causes are overload, a paused virtual machine, and a hung network interface. Normal: none.',
     }, { width: 12, height: 5 }, [
       { field: 'instance', name: 'Node' },
       { field: 'Value #A', name: 'Ended', unit: 'dateTimeFromNow' },

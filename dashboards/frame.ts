@@ -35,7 +35,7 @@ export function frame({ uid, title, description, variables, marksMembership }: F
       mark('Quorum gained', colours.good, `${moment('quorum', ask, 1)} * 1000`),
       mark('Last entry before a reset', colours.warning,
         `${ask.by('max', ask.remembered(ask.series('corosync_host_last_reset_timestamp_seconds')), 'instance')} * 1000`),
-      mark('Corosync was not scheduled', colours.silent,
+      mark('Corosync did not run', colours.silent,
         `${ask.of('max', ask.series('corosync_scheduling_pause_last_timestamp_seconds'), 'instance')} * 1000`),
     ]);
 }

@@ -72,7 +72,7 @@ groups:
           severity: warning
         annotations:
           summary: A node lost quorum and has it again.
-          description: "{{ $labels.instance }} lost quorum within the last ten minutes. Its status page shows which nodes left, and when."
+          description: "{{ $labels.instance }} had lost quorum, which came back within the last ten minutes. Its status page shows which nodes left, and when."
           runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncquorumlostbriefly
 
       # If corosync ends on most nodes at once, none of them sees the loss.

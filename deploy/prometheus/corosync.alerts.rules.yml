@@ -276,7 +276,7 @@ groups:
         annotations:
           summary: A node lost quorum and has it again.
           description: >-
-            {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) lost quorum within the last minutes and has it again.
+            {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) had lost quorum, which came back within the last minutes.
             Its status page shows which nodes left, and when.
           runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncquorumlostbriefly
 
@@ -724,10 +724,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The exporter cannot write its record, so a reset of this machine would leave no evidence.
+          summary: Corosync on a node may exit at the next change of the membership, because its disk may have failed. Stop no other node.
           description: >-
-            For five minutes, the record on {{ $labels.instance }} of cluster {{ $labels.cluster }} has not reached the disk in time, or not at all.
-            Check whether that disk is full, read-only or stalled.
+            Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} may exit at the next change of the membership, so stop no other node.
+            The exporter there cannot write its record: check whether the disk is full, read-only or stalled.
           runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncstoragefails
 
   - name: corosync-membership
@@ -859,10 +859,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Corosync got no CPU time for so long that the cluster nearly lost the node.
+          summary: Corosync paused for so long that the cluster nearly lost the node.
           description: >-
-            Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} got no CPU time for {{ $value | humanizeDuration }} within the last 15 minutes.
-            Look for a snapshot, a migration or swapping at that time.
+            Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} did not run for {{ $value | humanizeDuration }} within the last 15 minutes.
+            Look for a hung network interface, a snapshot, a migration or swapping at that time.
           runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncschedulingpauses
 
       - alert: CorosyncNetworkFault

@@ -168,7 +168,7 @@ std::string phrase(const Told& told, std::optional<Duration> loss_so_far, std::u
              (seen.empty() ? "no lost token was seen here" : seen);
     }
     case ChangeKind::scheduling_pause:
-      return "corosync got no CPU time for " + lasted(change, often || change.times > 1U) +
+      return "corosync did not run for " + lasted(change, often || change.times > 1U) +
              (change.times > count ? ", in " + counted(*change.times, "pause") : "");
     case ChangeKind::links_flapped:
       return links(told) + " went down and up again" +

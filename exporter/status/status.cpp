@@ -273,7 +273,7 @@ class Warnings {
     if (const SchedulingPause& pause = totem.pauses.front();
         std::chrono::abs(status_.now.system - pause.at) < recent) {
       add({.kind = WarningKind::scheduling_pause,
-           .message = "Corosync got no CPU time for " + duration_text(pause.lasted),
+           .message = "Corosync did not run for " + duration_text(pause.lasted),
            .at = pause.at});
     }
   }

@@ -184,7 +184,7 @@ void log_change(const Logger& log, const Change& change, const ClusterState& now
     case ChangeKind::departure_observed:
       return log_departure(log, change, now);
     case ChangeKind::scheduling_pause:
-      return log.warn("corosync got no CPU time",
+      return log.warn("corosync did not run",
                       {{"times", *change.times}, {"seconds", in_seconds(*change.lasted)}});
     case ChangeKind::links_flapped:
       return log.warn("links went down and up again",

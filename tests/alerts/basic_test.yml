@@ -39,13 +39,13 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "b:1"}
             exp_annotations:
               summary: A node lost quorum and has it again.
-              description: "b:1 lost quorum within the last ten minutes. Its status page shows which nodes left, and when."
+              description: "b:1 had lost quorum, which came back within the last ten minutes. Its status page shows which nodes left, and when."
               runbook_url: http://b:1/runbook#corosyncquorumlostbriefly
           - &maybe_unheard
             exp_labels: {severity: warning, job: corosync, instance: "a:1"}
             exp_annotations:
               summary: A node lost quorum and has it again.
-              description: "a:1 lost quorum within the last ten minutes. Its status page shows which nodes left, and when."
+              description: "a:1 had lost quorum, which came back within the last ten minutes. Its status page shows which nodes left, and when."
               runbook_url: http://a:1/runbook#corosyncquorumlostbriefly
       - {alertname: CorosyncQuorumLostBriefly, eval_time: 13m, exp_alerts: [*maybe_unheard]}
       - {alertname: CorosyncQuorumLostBriefly, eval_time: 16m}
@@ -66,7 +66,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1"}
             exp_annotations:
               summary: A node lost quorum and has it again.
-              description: "a:1 lost quorum within the last ten minutes. Its status page shows which nodes left, and when."
+              description: "a:1 had lost quorum, which came back within the last ten minutes. Its status page shows which nodes left, and when."
               runbook_url: http://a:1/runbook#corosyncquorumlostbriefly
       - {alertname: CorosyncQuorumLostBriefly, eval_time: 12m}
 

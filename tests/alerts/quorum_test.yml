@@ -268,7 +268,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
               summary: A node lost quorum and has it again.
-              description: "a:1 ( of cluster east) lost quorum within the last minutes and has it again. Its status page shows which nodes left, and when."
+              description: "a:1 ( of cluster east) had lost quorum, which came back within the last minutes. Its status page shows which nodes left, and when."
               runbook_url: http://a:1/runbook#corosyncquorumlostbriefly
       - {<<: *told, eval_time: 14m}
       - {alertname: CorosyncQuorumLostBriefly, eval_time: 18m}

@@ -268,13 +268,13 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
-              summary: The exporter cannot write its record, so a reset of this machine would leave no evidence.
-              description: "For five minutes, the record on a:1 of cluster east has not reached the disk in time, or not at all. Check whether that disk is full, read-only or stalled."
+              summary: Corosync on a node may exit at the next change of the membership, because its disk may have failed. Stop no other node.
+              description: "Corosync on a:1 of cluster east may exit at the next change of the membership, so stop no other node. The exporter there cannot write its record: check whether the disk is full, read-only or stalled."
               runbook_url: http://a:1/runbook#corosyncstoragefails
           - exp_labels: {severity: warning, job: corosync, instance: "b:1", cluster: east}
             exp_annotations:
-              summary: The exporter cannot write its record, so a reset of this machine would leave no evidence.
-              description: "For five minutes, the record on b:1 of cluster east has not reached the disk in time, or not at all. Check whether that disk is full, read-only or stalled."
+              summary: Corosync on a node may exit at the next change of the membership, because its disk may have failed. Stop no other node.
+              description: "Corosync on b:1 of cluster east may exit at the next change of the membership, so stop no other node. The exporter there cannot write its record: check whether the disk is full, read-only or stalled."
               runbook_url: http://b:1/runbook#corosyncstoragefails
 
   # Only the watchdog of a tells. Alertmanager does not inhibit an alert with the label `resets`.

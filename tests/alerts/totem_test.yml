@@ -101,8 +101,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
-              summary: Corosync got no CPU time for so long that the cluster nearly lost the node.
-              description: "Corosync on a:1 of cluster east got no CPU time for 1.345s within the last 15 minutes. Look for a snapshot, a migration or swapping at that time."
+              summary: Corosync paused for so long that the cluster nearly lost the node.
+              description: "Corosync on a:1 of cluster east did not run for 1.345s within the last 15 minutes. Look for a hung network interface, a snapshot, a migration or swapping at that time."
               runbook_url: http://a:1/runbook#corosyncschedulingpauses
 
   - name: a firewall; and one that was open again at once

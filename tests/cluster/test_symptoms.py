@@ -89,7 +89,7 @@ class TokenTest(SymptomsCase):
         self.assertEqual(self.lab.logged(loser, 'Members left', since), [], 'the ring did not survive')
 
         self.wait_for_event(exporters[loser], 'token_lost', 'token lost')
-        pause = self.wait_for_event(exporters[2], 'scheduling_pause', 'corosync got no CPU time')
+        pause = self.wait_for_event(exporters[2], 'scheduling_pause', 'corosync did not run')
         self.assertGreater(pause['lasted_seconds'], least)
         self.assertEqual(self.events(exporters[loser], 'nodes_left'), [])
 

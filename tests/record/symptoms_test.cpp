@@ -169,8 +169,8 @@ TEST_F(SymptomsTest, APauseHasItsLength) {
                      {.at = beginning.system + 1s, .lasted = 2s},
                      counters.pauses[0]};
   read_totem(5s);
-  EXPECT_THAT(sentences(), ElementsAre("Corosync got no CPU time for 2.5 s",
-                                       "Corosync got no CPU time for 3 s in total, in 2 pauses"));
+  EXPECT_THAT(sentences(), ElementsAre("Corosync did not run for 2.5 s",
+                                       "Corosync did not run for 3 s in total, in 2 pauses"));
 }
 
 TEST_F(SymptomsTest, EachReloadIsAnEvent) {

@@ -77,7 +77,7 @@ TEST(TroubleTest, AnOldPauseIsShownOnlyWithTheTroubleThatFollowedIt) {
   EXPECT_THAT(signs_of(Script{}.start().tell(pause).wait(5min).tell(stuck)), ElementsAre(words));
   EXPECT_THAT(
       signs_of(Script{}.start().tell(pause).tell(ChangeKind::quorum_lost).wait(5min).tell(stuck)),
-      ElementsAre("corosync got no CPU time for 2 s", "quorum lost", words));
+      ElementsAre("corosync did not run for 2 s", "quorum lost", words));
 }
 
 TEST(TroubleTest, AClientThatStaysStuckIsNamedHoweverLongAndWhateverElseRecovers) {
