@@ -321,8 +321,9 @@ Advice advice_on(const Facts& facts, const std::vector<Step>& choices, Goal goal
     change += fmt::format(" {} {}.", fewest.is_for_the_goal ? "Also" : "To be safe, also",
                           fmt::join(fewest.words, ", and "));
   }
-  if (std::ranges::count(best, steps::add_device().words) > 0) {
-    change += fmt::format(" {}", caution_for_a_new_device);
+  if (std::ranges::count(best, steps::add_device().words) > 0 ||
+      std::ranges::count(best, steps::remove_device().words) > 0) {
+    change += fmt::format(" {}", caution_for_a_device);
   }
   return {.change = change, .apply = fewest.needs_restart ? apply_by_restart(facts) : ""};
 }

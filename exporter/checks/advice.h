@@ -8,7 +8,6 @@
 #include <functional>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "checks/check.h"
@@ -44,11 +43,6 @@ namespace steps {
 [[nodiscard]] Step with_restart(Step step);
 
 [[nodiscard]] std::vector<Step> remedies_for(model::Refusal refusal, const QuorumSection& section);
-
-// Belongs to each advice that adds a device. Without disks, sbd stops feeding its watchdog at the
-// reload, if the device's sync_timeout is longer than the watchdog's timeout (sbd-cluster.c).
-inline constexpr std::string_view caution_for_a_new_device =
-    "With diskless sbd, a new device can reset all nodes, so first see \"Devices\" in the runbook.";
 
 // After a reload, a node learns the new votes of the others one by one, and meanwhile requires the
 // old or the new majority. Whether it may then have too few, although all nodes are members.

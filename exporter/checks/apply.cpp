@@ -8,6 +8,9 @@
 namespace corosync_exporter::checks {
 namespace {
 
+constexpr std::string_view share_the_file =
+    "Give all nodes the same file (see \"Changes\" in the runbook)";
+
 std::string shell_word(const std::string& text) {
   if (text.find_first_of(" \t\n!\"#$&'()*;<>?[\\`{|") == std::string::npos) {
     return text;
@@ -34,7 +37,20 @@ std::string test_and_restart(const Facts& facts, std::string_view what) {
       test_command(facts.view.next_start()), what);
 }
 
+std::string reload_and(const Facts& facts, std::string_view more) {
+  if (file_changes_device(facts)) {
+    return std::string{caution_for_a_device};
+  }
+  return fmt::format("{}, and reload it with corosync-cfgtool -R. {}{}", share_the_file, more,
+                     restart_if_it_stays(facts));
+}
+
 }  // namespace
+
+bool file_changes_device(const Facts& facts) {
+  return facts.on_disk != nullptr && facts.configured != nullptr &&
+         facts.on_disk->has_device != facts.configured->has_device;
+}
 
 std::string restart_this_node(const Facts& facts) {
   return test_and_restart(facts, "corosync on this node");
@@ -48,19 +64,18 @@ std::string restart_if_it_stays(const Facts& facts) {
   return "Go on only if this finding stays. " + restart_the_cluster(facts);
 }
 
-std::string apply_by_reload(const Facts& facts) {
-  return "Give all nodes the same file, and reload it with corosync-cfgtool -R. " +
-         restart_if_it_stays(facts);
-}
+std::string apply_by_reload(const Facts& facts) { return reload_and(facts, ""); }
 
-std::string apply_new_token() {
-  return "Give all nodes the same file, and reload it with corosync-cfgtool -R. Then reload once "
-         "more, or the links may keep their old timeouts.";
+std::string apply_new_token(const Facts& facts) {
+  return reload_and(facts, "Then reload once more, or the links may keep their old timeouts. ");
 }
 
 std::string apply_by_restart(const Facts& facts) {
-  return "That needs more than a reload. Give all nodes the same file. " +
-         restart_the_cluster(facts);
+  const std::string steps = fmt::format("That needs more than a reload. {}. {}", share_the_file,
+                                        restart_the_cluster(facts));
+  return file_changes_device(facts) ? fmt::format("{} {}", caution_for_a_device, steps) : steps;
 }
+
+std::string apply_on_proxmox() { return "For the steps, see \"Changes\" in the runbook."; }
 
 }  // namespace corosync_exporter::checks

@@ -36,8 +36,7 @@ std::string how_to_apply(const Facts& facts, const model::NextStart& next) {
   const bool changes_token = std::ranges::any_of(next.changes, [](const auto& change) {
     return change.setting == "totem.token" || change.setting == "totem.token_coefficient";
   });
-  return changes_token ? apply_new_token() + " " + restart_if_it_stays(facts)
-                       : apply_by_reload(facts);
+  return changes_token ? apply_new_token(facts) : apply_by_reload(facts);
 }
 
 // A change that corosync has loaded is undone only with another reload.
@@ -45,11 +44,10 @@ Advice advice_on_changes(const Facts& facts, const model::NextStart& next) {
   if (!next.unresolved.empty()) {
     return advice_on_name(next);
   }
-  const bool adds_device = facts.on_disk != nullptr && facts.on_disk->has_device &&
-                           facts.configured != nullptr && !facts.configured->has_device;
-  return {.apply = "Undo the change and reload, or apply it. " +
-                   (adds_device ? fmt::format("{} ", caution_for_a_new_device) : "") +
-                   how_to_apply(facts, next)};
+  // A reload reaches all nodes, and the others may still have the changed file.
+  const std::string undo =
+      file_changes_device(facts) ? "Undo the change on all nodes" : "Undo the change and reload";
+  return {.apply = undo + ", or apply it. " + how_to_apply(facts, next)};
 }
 
 Problem no_start(std::string message, const Advice& advice) {

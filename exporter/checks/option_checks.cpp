@@ -152,12 +152,13 @@ std::optional<Problem> qnetd_on_a_node(const Facts& facts) {
   const auto& nodes = facts.view.state().nodes;
   const auto node = nodes.find(*id);
   const bool has_name = node != nodes.end() && node->second.name;
-  return Problem{
-      .message = fmt::format("The quorum device's server runs on {} (host: {}). If that "
-                             "node fails, the device's vote is lost with it.",
-                             has_name ? *node->second.name : "node " + to_string(*id),
-                             facts.view.configured_device()->host),
-      .advice = {"Run corosync-qnetd on a machine that does not depend on the cluster."}};
+  return Problem{.message = fmt::format("The quorum device's server runs on {} (host: {}). If that "
+                                        "node fails, the device's vote is lost with it.",
+                                        has_name ? *node->second.name : "node " + to_string(*id),
+                                        facts.view.configured_device()->host),
+                 .advice = {fmt::format(
+                     "Run corosync-qnetd on a machine that does not depend on the cluster. {}",
+                     caution_for_a_device)}};
 }
 
 std::optional<Problem> device_does_not_fit(const Facts& facts) {

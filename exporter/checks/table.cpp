@@ -30,7 +30,9 @@ constexpr auto table = std::to_array<Check>({
               "perhaps stay alone. [The file differs from the running "
               "configuration](corosync-conf.md), or a name in it has another address now.",
      .remedy = "Undo the change and reload, or [apply "
-               "it](may-stop.md#a-restart-that-applies-a-setting) as the finding says.",
+               "it](may-stop.md#a-restart-that-applies-a-setting) as the finding says. "
+               "If it adds or removes a quorum device, [read about devices](runbook.md#devices) "
+               "before any reload.",
      .source = "`remove_ro_entries` in corosync's `exec/cfg.c`"},
     {.name = "node_listed_twice",
      .severity = Severity::warning,

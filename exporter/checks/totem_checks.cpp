@@ -32,7 +32,8 @@ Problem too_slow(const Facts& facts, const std::string& how_long, const std::str
                              how_long, seconds_text(facts.watchdog_timeout.value())),
       .advice = {fmt::format("This check is not for sbd: there, change no timeout, and remove "
                              "--fencing.watchdog-timeout. On Proxmox VE, {}.",
-                             remedy)}};
+                             remedy),
+                 apply_on_proxmox()}};
 }
 
 // The sync waits until qnetd has given the silent node up: after one and a half heartbeats, each of
@@ -66,15 +67,13 @@ std::optional<Problem> slower_than_watchdog(const Facts& facts) {
   if (*token + *consensus <= limit) {
     return slower_with_device(facts, *token + *consensus, limit);
   }
-  Problem problem = too_slow(
+  return too_slow(
       facts,
       fmt::format("takes {} (token {} + consensus {})", seconds_text(*token + *consensus),
                   seconds_text(*token), seconds_text(*consensus)),
       fmt::format("lower {} until both timeouts together are at most {}",
                   facts.nodes >= coefficient_from_nodes ? "token_coefficient or token" : "token",
                   seconds_text(limit)));
-  problem.advice.apply = apply_new_token();
-  return problem;
 }
 
 // corosync.conf(5) asks for 1.2 times the token timeout, and calls it risky if consensus is not

@@ -22,7 +22,8 @@ bool is_unsafe(const checks::Finding& finding) {
 // Each section of the runbook that the advice names becomes a link.
 Html with_links(std::string_view advice) {
   Html html;
-  for (const std::string_view section : {"Devices", "Restarts"}) {  // in their order in an advice
+  // In their order in an advice.
+  for (const std::string_view section : {"Devices", "Changes", "Restarts"}) {
     const std::string words = fmt::format("\"{}\" in the runbook", section);
     if (const auto start = advice.find(words); start != std::string_view::npos) {
       html << advice.substr(0, start) << "<a href='runbook#" << anchor_of(section) << "'>" << words

@@ -46,7 +46,7 @@ TEST(ConfigurationCardTest, AdviceLinksToTheSectionOfTheRunbookThatItNames) {
   const std::string card =
       card_of(Configured{}.nodes({1, 1}).on_disk({.changes = {{.needs_restart = true}}}).story());
   const std::string runbook = runbook_page({}, {.nonce = "0", .version = "1"});
-  for (const std::string anchor : {"devices", "restarts"}) {
+  for (const std::string anchor : {"devices", "changes", "restarts"}) {
     EXPECT_THAT(card, HasSubstr("<a href='runbook#" + anchor + "'>"));
     EXPECT_NE(runbook.find("<h2 id=\"" + anchor + "\">"), std::string::npos) << anchor;
   }

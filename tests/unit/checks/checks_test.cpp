@@ -81,7 +81,7 @@ std::vector<Case> cases() {
        two().on_disk({.is_parsed = true, .listed_twice = ListedTwice{.value = "2"}}),
        "the id 2 twice"},
       {"restart_changes", two().on_disk({.changes = {token}}),
-       R"(totem.join from unset to "5000". Undo the change and reload, or apply it. Give all nodes the same file, and reload it with corosync-cfgtool -R. Go on only if this finding stays. Test)"},
+       R"(totem.join from unset to "5000". Undo the change and reload, or apply it. Give all nodes the same file (see "Changes" in the runbook), and reload it with corosync-cfgtool -R. Go on only if this finding stays. Test)"},
       {"restart_changes", two().on_disk({.changes = {transport, token, token, token, token}}),
        "and 1 more. Undo the change and reload, or apply it. That needs more than a reload."},
       {"restart_changes", two().on_disk({.not_compared = "Permission denied"})},
@@ -96,7 +96,7 @@ std::vector<Case> cases() {
       {"will_not_start", two().with(two_node).with_device("ffsplit", 1),
        "because two_node and a quorum device"},
       {"will_not_start", two().with(last_man).with_device("ffsplit", 1),
-       "Remove the device. Until then"},
+       "Remove the device. With diskless sbd"},
       {"will_not_start", two().with(tie_breaker).with_device("ffsplit", 1), "Remove the device."},
       {"will_not_start", two().with(downscale).with_device("ffsplit", 1),
        "Remove allow_downscale, or remove the device."},
@@ -346,7 +346,6 @@ TEST(ChecksTest, OneRuleHoldsForRaisedAndForLoweredVotes) {
            {two().with(two_node), two().nodes({3, 1}).with(two_node)},
            {two().listing(in_order).nodes({3, 1}), two().listing(reversed).nodes({1, 3})},
            {two().with(two_node), three()},
-           {two(), two().with_device("ffsplit", 1)},
            {four(), two()},
            {three().expected(9), three()}}) {
     const std::string said = advice_to_apply(from, to);
@@ -355,19 +354,34 @@ TEST(ChecksTest, OneRuleHoldsForRaisedAndForLoweredVotes) {
   }
 }
 
-TEST(ChecksTest, OnlyAdviceThatAddsADeviceWarnsOfDisklessSbd) {
-  const auto warns = ::testing::HasSubstr("With diskless sbd, a new device can reset all nodes");
+TEST(ChecksTest, OnlyAdviceThatAddsOrRemovesADeviceWarnsOfDisklessSbd) {
+  const auto warns =
+      ::testing::HasSubstr("With diskless sbd, add or remove a device only in a downtime");
   const Configured with_device = two().with_device("ffsplit", 1);
   EXPECT_THAT(sentences({"no_fault_tolerance", two()}), warns);
   EXPECT_THAT(sentences({"even_votes", four()}), warns);
   EXPECT_THAT(advice_to_apply(two(), with_device), warns);
+  EXPECT_THAT(advice_to_apply(with_device, two()), warns);
+  EXPECT_THAT(advice_to_apply(with_device, four()),
+              AllOf(warns, ::testing::HasSubstr("restart the whole cluster")));
   EXPECT_THAT(advice_to_apply(with_device, with_device), Not(warns));
   EXPECT_THAT(sentences({"no_fault_tolerance", two().nodes({2, 1})}), Not(warns));
 }
 
+TEST(ChecksTest, NothingAdvisesAReloadOfAFileThatAddsOrRemovesADevice) {
+  const auto reloads = ::testing::ContainsRegex("and reload|cfgtool -R");
+  const Configured with_device = two().with_device("ffsplit", 1);
+  for (const char* const setting : {"quorum.device.model", "totem.token"}) {
+    EXPECT_THAT(advice_to_apply(two(), with_device, setting), Not(reloads));
+    EXPECT_THAT(advice_to_apply(with_device, two(), setting), Not(reloads));
+    EXPECT_THAT(advice_to_apply(with_device, with_device, setting), reloads);
+  }
+  EXPECT_THAT(advice_to_apply(two(), with_device), Not(::testing::HasSubstr("restart the")));
+}
+
 TEST(ChecksTest, AnOddNumberOfNodesIsNotToldToUseLms) {
   EXPECT_THAT(sentences({"device_does_not_fit", three().with_device("ffsplit", 1)}),
-              ::testing::EndsWith("Remove the device, or add a node."));
+              ::testing::HasSubstr(". Remove the device, or add a node. With diskless sbd"));
 }
 
 TEST(ChecksTest, TheCheckOfTheWatchdogSaysFirstThatItIsNotForSbd) {
@@ -378,12 +392,13 @@ TEST(ChecksTest, TheCheckOfTheWatchdogSaysFirstThatItIsNotForSbd) {
     EXPECT_THAT(finding.advice,
                 ::testing::StartsWith("This check is not for sbd: there, change no timeout, and "
                                       "remove --fencing.watchdog-timeout. On Proxmox VE, lower "));
+    EXPECT_THAT(finding.advice,
+                ::testing::EndsWith(" s. For the steps, see \"Changes\" in the runbook."));
   }
 }
 
 TEST(ChecksTest, ANewTokenTimeoutNeedsASecondReload) {
   const auto twice = ::testing::HasSubstr("Then reload once more");
-  EXPECT_THAT(sentences({"slower_than_watchdog", three().timeouts({}, 30s, 36s)}), twice);
   EXPECT_THAT(advice_to_apply(three(), three(), "totem.token"), twice);
   EXPECT_THAT(advice_to_apply(three(), three(), "totem.token_coefficient"), twice);
   EXPECT_THAT(advice_to_apply(three(), three(), "totem.window_size"), Not(twice));

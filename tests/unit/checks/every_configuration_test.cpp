@@ -401,7 +401,9 @@ std::vector<Cluster> following(const Cluster& cluster, const std::string& advice
   static const std::regex both{",? and "};
   std::smatch found;
   EXPECT_TRUE(std::regex_match(advice, found, form)) << advice;
-  EXPECT_EQ(has(advice, "dd a quorum device"), has(advice, "With diskless sbd")) << advice;
+  EXPECT_EQ(has(advice, "dd a quorum device") || has(advice, "emove the device"),
+            has(advice, "With diskless sbd"))
+      << advice;
   std::vector<Cluster> results;
   for (const std::string& choice :
        found[1].matched ? split(found[1], either) : std::vector<std::string>{""}) {
