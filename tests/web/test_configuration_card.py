@@ -33,7 +33,7 @@ class ConfigurationCardTest(PageCase):
 
         self.open(exporter, width=360, dark=True)
         self.shot('configuration-warnings-narrow')
-        self.browser.follow('.configuration a')
+        self.browser.follow('.configuration a.act')
         self.assertEqual(self.browser.text(':target'), 'CorosyncConfigUnsafe')
 
 
