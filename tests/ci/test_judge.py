@@ -212,6 +212,10 @@ class JudgeTest(unittest.TestCase):
     def test_correct_pages_are_accepted(self):
         self.assertEqual(verdicts(), [[]] * len(PAGES))
 
+    def test_the_log_may_lack_the_first_line_of_a_tool_but_not_of_the_exporter(self):
+        self.assertFalse(is_noticed(story=[line for line in STORY if line[2] != 'lib_init_fn: conn=0xb']))
+        self.assertTrue(is_noticed(story=[line for line in STORY if line[2] != 'lib_init_fn: conn=0xa']))
+
     def test_a_page_with_a_wrong_value_is_noticed(self):
         for index, said in enumerate(PAGES):
             for field, value in self._wrong_values(said):

@@ -63,6 +63,8 @@ endforeach()
 add_program_test(cluster_truth_udpu cluster_thorough test_truth.py --seed 2 --udpu)
 add_program_test(cluster_truth_five cluster_thorough test_truth.py --seed 3 --nodes 5)
 set_tests_properties(cluster_truth cluster_harm PROPERTIES LABELS cluster_thorough)
+# A storm can fill a core, and a corosync that starves misleads the judge. So the largest one runs alone.
+set_tests_properties(cluster_truth_five PROPERTIES RUN_SERIAL ON)
 set_tests_properties(cluster_secured cluster_torture PROPERTIES LABELS fake)
 set_tests_properties(cluster_client_queues PROPERTIES RUN_SERIAL ON) # its clients fill the cores
 start_first(cluster_alerts cluster_in_force cluster_may_stop_options cluster_dashboards cluster_checks cluster_links cluster_restarts

@@ -11,8 +11,12 @@ The log must have debug messages of QUORUM and QB. These lines of QUORUM matter:
     got trackstart request on 0x...            a new subscriber; it first gets the present state
 
 If another sync interrupts a sync, there is no notification. QB's lines have the process id of a client.
+
+libqb drops a line while another thread logs, as knet's do. Most lines are about the connections of tools, which the
+judge ignores. So a connection without its first line belongs to nobody; if it was an exporter's, the judge complains.
 """
 
+import collections
 import dataclasses
 import re
 
@@ -37,7 +41,7 @@ class Told:
 class Subscriber:
     """A connection that subscribed. The first two notifications are the state at that time."""
 
-    pid: int
+    pid: int | None
     life: int  # the number of this corosync process on the node, from 0
     told: list = dataclasses.field(default_factory=list)
     # When its process made more connections: the first for votequorum, the second for readings. By then,
@@ -93,7 +97,8 @@ class Log:
         elif match := re.match(r'got trackstop request on (\w+)', text):
             self._tracking.pop(match[1], None)
         elif match := re.match(r'lib_exit_fn: conn=(\w+)', text):
-            self._connections.pop(match[1]).gone = line.time
+            self._connections[match[1]].gone = line.time
+            del self._connections[match[1]]
             self._tracking.pop(match[1], None)
         elif match := re.match(r'sending (nodelist|quorum) notification to (\S+),', text):
             self._take_notification(line.time, *match.groups())
@@ -103,7 +108,7 @@ class Log:
         self.life += 1
         self._sync = 0
         self._quorate = False
-        self._connections = {}
+        self._connections = collections.defaultdict(lambda: Subscriber(None, self.life))
         self._tracking = {}
         self._change = {'members': (), 'joined': (), 'left': ()}
 
