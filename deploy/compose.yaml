@@ -5,6 +5,9 @@
 # Keep your settings in the file .env beside this one, so that each `up` finds them:
 #
 #   echo COROSYNC_EXPORTER_LISTEN=:10056 >>deploy/.env    # on each node, so that the others reach its exporter
+#
+# COROSYNC_EXPORTER_LOCAL names the directory with your alertmanager.yml and your targets. Without it, the examples
+# apply, with any edits that you have made there.
 
 # All services use the host's network: corosync's sockets are there, and the files in deploy/prometheus work
 # unchanged.
@@ -44,7 +47,7 @@ services:
       - --web.console.templates=/consoles
     volumes:
       - ./prometheus:/etc/prometheus:ro
-      - ./compose/targets:/etc/prometheus/targets:ro
+      - ${COROSYNC_EXPORTER_LOCAL:-./compose}/targets:/etc/prometheus/targets:ro
       - ./compose/consoles:/consoles:ro
       - prometheus:/prometheus
 
@@ -58,7 +61,7 @@ services:
       - --web.listen-address=127.0.0.1:9093
       - --cluster.listen-address= # no cluster of Alertmanagers; otherwise it listens on all addresses
     volumes:
-      - ./prometheus:/etc/alertmanager:ro # with the text for chats, if you have saved it there
+      - ${COROSYNC_EXPORTER_LOCAL:-./prometheus}:/etc/alertmanager:ro
       - alertmanager:/alertmanager
 
   grafana:

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-# Example for Alertmanager: one cause leads to one notification. If you have a configuration already,
-# add the route for Corosync as the first one in `route.routes`, and the inhibitions, and set your own
-# receivers.
+# Example for Alertmanager: the nodes of a cluster share one notification for each alert, and an alert
+# that only repeats another one is inhibited. docs/notifications.md has the steps, also if you have a
+# configuration already. With compose, edit a copy: see docs/container.md.
 route:
   receiver: team
   routes:

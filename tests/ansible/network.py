@@ -24,18 +24,17 @@ COROSYNC_CONF = ('totem {\n version: 2\n cluster_name: trial\n}\nquorum {\n prov
                            for name in NODES) + '}\n')
 
 
-def _system(name, suite, on_monitor):
-    monitor = '-'.join(['monitor', *on_monitor])
-    kind, packages = ('node', NODE) if name in NODES else (monitor, [*COMMON, 'prometheus', *on_monitor])
+def _system(name, suite):
+    kind, packages = ('node', NODE) if name in NODES else ('monitor', [*COMMON, 'prometheus'])
     more = ['rpm', 'dnf', 'zypper'] if (kind, suite) == ('node', 'bookworm') else []
     return bootstrap.kept(suite, machine.ROOT / 'build' / 'machines' / f'{kind}-{suite}', [*packages, *more])
 
 
 class Network:
-    def __init__(self, directory, suite=None, on_monitor=()):
-        """`on_monitor`: further packages for the host of Prometheus."""
-        systems = {name: _system(name, suite or ('trixie' if name == 'node1' else 'bookworm'), on_monitor)
-                   for name in ADDRESSES}
+    def __init__(self, directory, suite=None, monitor=None):
+        """`monitor`: another root directory for the host of Prometheus."""
+        systems = {name: _system(name, suite or ('trixie' if name == 'node1' else 'bookworm')) for name in NODES}
+        systems['monitor'] = monitor or _system('monitor', suite or 'bookworm')
         self.key = directory / 'key'
         subprocess.run(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', self.key], check=True)
         self.machines = {name: machine.Machine(systems[name], directory / f'{name}.log') for name in ADDRESSES}

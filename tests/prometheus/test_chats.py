@@ -53,11 +53,9 @@ def line(one):
 
 class ChatCase(unittest.TestCase):
     def setUp(self):
-        self.chats = self.enterContext(Chats())
-        threading.Thread(target=self.chats.serve_forever, args=[0.01]).start()
-        self.addCleanup(self.chats.shutdown)
+        self.url = self.start_service()
         work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        (work / 'corosync.tmpl').write_text(block('Chats', 'gotemplate'), encoding='utf-8')
+        shutil.copy(EXAMPLES / 'corosync.tmpl', work)
         (work / 'alertmanager.yml').write_text(self.configuration(), encoding='utf-8')
         with open(work / 'log', 'w') as log:
             process = self.enterContext(subprocess.Popen(
@@ -68,12 +66,19 @@ class ChatCase(unittest.TestCase):
             lambda: re.search(r'"Listening on" address=(\S+)\s', text := (work / 'log').read_text()) or self.fail(text),
             30, 'Alertmanager listens')[1]
 
+    def start_service(self):
+        self.chats = self.enterContext(Chats())
+        threading.Thread(target=self.chats.serve_forever, args=[0.01]).start()
+        self.addCleanup(self.chats.shutdown)
+        return self.chats.url
+
     def configuration(self):
         """As in step 3, but with the mock's address and short waits."""
         text = (EXAMPLES / 'alertmanager.yml').read_text()
         text = re.sub(r'(?m)^receivers:\n( .*\n)+', lambda _: self.RECEIVERS.replace('CHAT_ID', '1'), text)
         text = re.sub(r'(group_wait|group_interval): \w+', r'\1: 200ms', text)
-        return re.sub(r'https://[\w.]+', self.chats.url, text) + f'global: {{telegram_api_url: "{self.chats.url}"}}\n'
+        text = text.replace('\nroute:\n', '\nroute:\n  group_wait: 200ms\n  group_interval: 200ms\n')
+        return re.sub(r'https://[\w.]+', self.url, text) + f'global: {{telegram_api_url: "{self.url}"}}\n'
 
     def fire(self, *alerts):
         urllib.request.urlopen(urllib.request.Request(
@@ -125,6 +130,18 @@ class SlackTest(ChatCase):
     def test_the_test_alert_needs_no_annotations(self):
         self.fire({'labels': {'alertname': 'CorosyncTest', 'severity': 'critical'}})
         self.assert_arrives('FIRING: CorosyncTest (critical)', ['• CorosyncTest critical'], '')
+
+    def test_the_title_has_each_name_of_alerts_that_are_not_ours_once(self):
+        alerts = [{'labels': {'alertname': name, 'severity': severity, 'instance': host}} for name, severity, host in (
+            ('DiskFull', 'warning', 'a'), ('Disk', 'critical', 'b'), ('DiskFull', 'warning', 'c'), ('Hot (', '', 'd'))]
+        self.fire(*alerts)
+        self.wait_for(lambda message: message.title == 'FIRING: DiskFull, Disk, Hot (')
+        self.resolve(alerts[1])
+        self.wait_for(lambda message: message.title == 'FIRING: DiskFull, Hot (' and 'is over' in message.text)
+
+    def test_the_title_of_many_such_alerts_fits(self):
+        self.fire(*({'labels': {'alertname': f'Other{number}'}} for number in range(100)))
+        self.wait_for(lambda message: re.fullmatch('FIRING: Other0, Other1, .*…', message.title))
 
     def test_a_name_stays_text(self):
         alerts = [alert('CorosyncClusterQuorumLost', cluster=name) for name in (

@@ -1,9 +1,9 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Follows the manual with its own commands, YAML and addresses: one node by hand, the playbook, and the way to an
-e-mail. The tests build on each other.
+"""Follows the manual with its own commands, YAML and addresses: from a host without Prometheus to an e-mail, then
+the playbook, and a loss of quorum. The tests build on each other.
 
-The nodes and Debian's Prometheus are booted systems of SUITE. This machine has the clone.
+The nodes and the monitor are booted systems of SUITE. This machine has the clone.
 
 Usage: long_install.py SUITE [UNITTEST-ARGUMENT...]
 """
@@ -23,15 +23,17 @@ import unittest
 
 sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / name) for name in ('harness', 'package', 'ansible')]
 
+import bootstrap
 import certificates
 import machine
-from network import ADDRESSES, NODES, Network
+from network import ADDRESSES, COMMON, NODES, Network
 from waiting import wait_until
 
 CONFIG = '/etc/prometheus/prometheus.yml'
 MAILS = '/tmp/mails'
-README, FLEET, NOTIFIED = ((machine.ROOT / name).read_text()
-                           for name in ('README.md', 'docs/ansible.md', 'docs/notifications.md'))
+README, FLEET, NOTIFIED, FAQ = ((machine.ROOT / name).read_text()
+                                for name in ('README.md', 'docs/ansible.md', 'docs/notifications.md', 'docs/faq.md'))
+ON_CALL, TEAM = re.findall(r'{to: ([^,]+)', NOTIFIED)
 
 
 def steps(text):
@@ -48,16 +50,25 @@ def inline(text, start):
     return re.findall(rf'`({start}[^`]*)`', text)
 
 
+def bare_monitor(suite):
+    """The network has no mirror, so /srv offers the packages that the manual installs."""
+    return bootstrap.kept(
+        suite, machine.ROOT / 'build' / 'machines' / f'bare-monitor-{suite}',
+        [*sorted(set(COMMON) - {'curl'}), 'apt-utils', 'python3-aiosmtpd'], '--aptopt=APT::Get::Assume-Yes "true"',
+        '--customize-hook=chroot "$1" sh -c "cd /srv && apt-get install --download-only --no-install-recommends '
+        '-o Dir::Cache::Archives=/srv curl prometheus prometheus-alertmanager && apt-ftparchive packages . >Packages"')
+
+
 class InstallTest(unittest.TestCase):
     suite = None
 
     @classmethod
     def setUpClass(cls):
         cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        cls.network = Network(cls.work, cls.suite, on_monitor=['prometheus-alertmanager', 'python3-aiosmtpd'])
+        cls.network = Network(cls.work, cls.suite, bare_monitor(cls.suite))
         cls.addClassCleanup(cls.network.down)
         cls.node, cls.monitor = cls.network.machines['node1'], cls.network.monitor
-        cls.monitor.run('systemctl', 'restart', 'prometheus')  # its links get the new name of its host
+        cls.monitor.path('/etc/apt/sources.list').write_text('deb [trusted=yes] file:/srv ./\n')
         cls.corosyncs = cls.pids()
         (cls.work / 'deploy').symlink_to(machine.ROOT / 'deploy')
         (cls.work / 'ssh').write_text(
@@ -107,8 +118,10 @@ class InstallTest(unittest.TestCase):
                       for target in self.network.prometheus('targets')['activeTargets']
                       if target['labels']['job'] == 'corosync')
 
-    def test_1_by_hand_up_to_an_alert_its_runbook_and_its_end(self):
-        build, install, configure, trial = steps(README.partition('\n## One node by hand\n')[2])
+    def test_1_by_hand_up_to_an_email_its_runbook_and_its_end(self):
+        prometheus, build, install, configure, look, *_ = steps(README.partition('\n## One node by hand\n')[2])
+        self.assertFalse(self.monitor.path('/etc/prometheus').exists())
+        self.monitor.run('bash', '-ec', block(prometheus, 'sh'))
         self.assert_succeeds(block(build, 'sh'))
 
         self.node.run('bash', '-ec', block(install, 'sh'))
@@ -119,16 +132,18 @@ class InstallTest(unittest.TestCase):
         self.monitor.run('rm', '-r', '/etc/prometheus/consoles')  # other builds of Prometheus lack it
         self.monitor.run('bash', '-ec', f'umask 077\n{block(configure, "sh")}')  # as on a hardened host
 
-        (targets, alerts), (stop, start) = inline(trial, 'http://'), inline(trial, 'systemctl ')
+        trial = ''.join(steps(NOTIFIED.partition('\n## Prove that an alert arrives\n')[2]))
+        (targets,), (stop, start) = inline(look, 'http://'), inline(trial, 'systemctl ')
         name, = re.findall(r'Corosync[A-Z]\w+', trial)
         wait_until(lambda: re.search(r'(?s)node1:10056/metrics((?!</tr>).)*>\s*up\s*<', self.open(targets)), 60,
                    f'{targets} shows the node as up')
+        self.set_up_notifications()
         self.node.run('bash', '-c', stop)
         alert, = wait_until(self.firing, 6 * 60, 'an alert fires', pause=2)
         self.assertEqual([alert['labels'][label] for label in ('alertname', 'severity', 'instance', 'cluster')],
                          [name, 'warning', 'node1:10056', 'production'])
         link = alert['annotations']['runbook_url']
-        self.assertRegex(self.open(alerts), rf'(?si){name}</b> \(1 active\).*>firing<.*{re.escape(link)}')
+        self.wait_for_mail(TEAM, f'FIRING.*{name}', 2 * 60)
         self.assertIn(f'<h2 id="{link.partition("#")[2]}">{name}', self.open(link))
         self.node.run('bash', '-c', start)
         wait_until(lambda: not self.firing(), 60, 'the alert ends', pause=2)
@@ -177,26 +192,32 @@ class InstallTest(unittest.TestCase):
                        for mail in mailbox.Maildir(self.monitor.path(MAILS)))
         wait_until(has_arrived, seconds, f'{address} gets a mail about {subject}', pause=1)
 
-    def test_4_a_loss_of_quorum_sends_an_email(self):
+    def set_up_notifications(self):
         install, copy, edit, reload = steps(NOTIFIED)
         lines = block(edit, 'yaml')
         settings = dict(re.findall(r'smtp_(\w+): (\S+)', lines))
-        on_call, team = re.findall(r'to: ([^,]+)', lines)
         self.start_mail_server(*settings['smarthost'].split(':'), settings['auth_username'], settings['auth_password'])
 
         self.monitor.run('bash', '-ec', block(install, 'sh'))
         self.assertEqual(wait_until(self.sockets_of_alertmanager, 30, 'Alertmanager listens'), ['127.0.0.1:9093'])
-        (theirs,), (ours,) = inline(copy, '/etc/'), inline(copy, 'deploy/')
-        self.monitor.path(theirs).write_text(
-            re.sub(r'(?m)^receivers:\n( .*\n)+', lambda _: lines, (machine.ROOT / ours).read_text()))
+        self.assert_succeeds(block(copy, 'sh'))
+        file = self.monitor.path(*inline(edit, '/etc/'))
+        file.write_text(re.sub(r'(?m)^receivers:\n( .*\n)+', lambda _: lines, file.read_text()))
         self.monitor.run('bash', '-ec', block(reload, 'sh'))
-        self.wait_for_mail(on_call, 'FIRING.*CorosyncTest', 60)
+        self.wait_for_mail(ON_CALL, 'FIRING.*CorosyncTest', 60)
 
+    def test_4_a_loss_of_quorum_sends_an_email_and_is_counted(self):
         self.network.cut('node1')
-        self.wait_for_mail(on_call, 'FIRING.*CorosyncQuorumLost', 4 * 60)
-        self.wait_for_mail(team, 'FIRING.*CorosyncQuorumAtRisk', 4 * 60)
+        self.wait_for_mail(ON_CALL, 'FIRING.*CorosyncQuorumLost', 4 * 60)
+        self.wait_for_mail(TEAM, 'FIRING.*CorosyncQuorumAtRisk', 4 * 60)
         self.network.heal('node1')
-        self.wait_for_mail(on_call, 'RESOLVED.*CorosyncQuorumLost', 4 * 60)
+        self.wait_for_mail(ON_CALL, 'RESOLVED.*CorosyncQuorumLost', 4 * 60)
+
+        losses, seconds = ([float(one['value'][1]) for one in sorted(
+            self.network.prometheus(f'query?query={query}')['result'], key=lambda one: one['metric']['instance'])]
+            for query in block(FAQ, 'promql').splitlines())
+        self.assertEqual((losses, seconds[1:]), ([1, 0, 0], [0, 0]))
+        self.assertGreater(seconds[0], 120, 'CorosyncQuorumAtRisk has waited for this long')
 
 
 if __name__ == '__main__':

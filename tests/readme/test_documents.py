@@ -3,6 +3,7 @@
 """A reader finds each document from the README, and each one that a message or a comment names.
 The manual explains each note of may-stop, and its commands for apt are safe on a node."""
 
+import json
 import pathlib
 import re
 import unittest
@@ -40,6 +41,12 @@ class DocumentsTest(unittest.TestCase):
         listed = re.findall(r'`(\w+)`', ''.join(re.findall(r'(?m)^\|([^|]+)\|.+\|.+\|$', notes)))
         self.assertIn('line_unproven', codes)
         self.assertCountEqual(listed, codes)
+
+    def test_the_text_of_the_http_check_is_only_in_the_status_of_a_node_with_quorum(self):
+        text, = re.findall(r"check_http .* -s '(.*)'", (ROOT / 'docs/faq.md').read_text())
+        answers = [file.read_text() for file in ROOT.glob('tests/unit/golden/*.json')]
+        self.assertEqual({(json.loads(answer)['verdict'], text in answer) for answer in answers},
+                         {('quorate', True), ('not_quorate', False), ('unknown', False)})
 
     def test_no_apt_command_lets_needrestart_restart_the_cluster(self):
         command = re.compile(r'(NEEDRESTART_SUSPEND=1 )?\bapt(?:-get)? (?:-\S+ )*(?:(?:re)?install|\w*remove|purge)\b')
