@@ -8,7 +8,12 @@
 # For the system's library, CIVETWEB_HOOKS has the compiler definitions of web/hooks.cpp.
 
 # web/gate.cpp depends on how civetweb calls poll. From 1.17 on, each call has a second descriptor: the program
-# would build, but lose keep-alive and its limit on slow requests.
+# would build, but lose keep-alive and its limit on slow requests. A move to 1.17 needs these steps:
+#
+# 1. Let Gate::poll recognize a client by the first descriptor, and count only that one as heard.
+# 2. Let Gate::wait_for_clients pass the added descriptor through, instead of taking it for a listener.
+# 3. Check web/civetweb.c, which reads private fields of mg_connection.
+# 4. Add the version below, and run web_tests, cluster_kept and cluster_torture with it.
 function(require_tested_civetweb header)
   set(tested 1.15 1.16)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${header})

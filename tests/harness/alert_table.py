@@ -12,7 +12,7 @@ _HEAD = '''\
 # Which alerts fire for which fault
 
 The table lists the notifications that each fault causes. The number after an alert is the time from the first step of the fault to the notification, [in seconds](alert-time.md).
-It comes from a single run, so yours may differ by a scrape and an evaluation. The names of the alerts are shown without their prefix `Corosync`.
+It comes from a single run, so yours may differ by a scrape and an evaluation. The names lack their prefix `Corosync`.
 Other alerts may fire, too, but Alertmanager inhibits them, or they have only the severity `info`.
 The table also leaves out notifications that a fault causes only sometimes, such as CorosyncSyncStuck when two nodes do not hear each other.
 

@@ -3,7 +3,7 @@
 
 A fault must cause exactly the listed notifications. Each must arrive after the time that its rule waits,
 and not much later. The lists follow what a person on call wants: a page (critical) only if services stop
-or data is in danger, one notification for one cause, and none for planned work.
+or data is in danger, no warning that only repeats another alert, and nothing for planned work.
 """
 
 import dataclasses
