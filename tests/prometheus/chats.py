@@ -10,6 +10,11 @@ import re
 Message = collections.namedtuple('Message', 'title text link')  # as a person sees it
 
 
+def plain_message(title, body):
+    """The link is the last line, if there is one."""
+    return Message(title, *re.fullmatch(r'(?s)(.*?)\n?((?<=\n)http\S*|)', body.strip()).groups())
+
+
 def _limited(text, limit):
     if len(text) > limit:
         raise ValueError(f'{len(text)} characters, of at most {limit}')
@@ -36,7 +41,8 @@ def _discord(body):
     embed, = body['embeds']
     text, _, link = _limited(embed['description'], 4096).rpartition('\n')
     escaped = r'\\([^a-zA-Z0-9\s])'
-    if re.search(r'[*_~`|<\[]|:\w+:', re.sub(escaped, '', embed['title'] + text)):
+    title = re.sub(r'(?a)(?<!_)_(?=[^\W_])', '', embed['title'])  # in simple-markdown, such a _ closes nothing
+    if re.search(r'[*_~`|<\[]|:\w+:', re.sub(escaped, '', title + text)):
         raise ValueError(f'markup in {embed}')
     return Message(_limited(embed['title'], 256), re.sub(escaped, r'\1', text), link)
 

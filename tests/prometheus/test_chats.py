@@ -72,13 +72,18 @@ class ChatCase(unittest.TestCase):
         self.addCleanup(self.chats.shutdown)
         return self.chats.url
 
+    def with_address(self, text):
+        return re.sub(r'https://[\w.]+', self.url, text) + f'global: {{telegram_api_url: "{self.url}"}}\n'
+
+    def received(self):
+        return self.chats.received
+
     def configuration(self):
         """As in step 3, but with the mock's address and short waits."""
         text = (EXAMPLES / 'alertmanager.yml').read_text()
         text = re.sub(r'(?m)^receivers:\n( .*\n)+', lambda _: self.RECEIVERS.replace('CHAT_ID', '1'), text)
         text = re.sub(r'(group_wait|group_interval): \w+', r'\1: 200ms', text)
-        text = text.replace('\nroute:\n', '\nroute:\n  group_wait: 200ms\n  group_interval: 200ms\n')
-        return re.sub(r'https://[\w.]+', self.url, text) + f'global: {{telegram_api_url: "{self.url}"}}\n'
+        return self.with_address(text.replace('\nroute:\n', '\nroute:\n  group_wait: 200ms\n  group_interval: 200ms\n'))
 
     def fire(self, *alerts):
         urllib.request.urlopen(urllib.request.Request(
@@ -91,12 +96,12 @@ class ChatCase(unittest.TestCase):
     def wait_for(self, condition):
         """The first such message. Earlier ones may have only a part of the alerts, but none may be refused."""
         def arrived():
-            for message in self.chats.received:
+            for message in self.received():
                 if isinstance(message, ValueError):
                     raise message
                 if condition(message):
                     return message
-            self.fail(self.chats.received)
+            self.fail(self.received())
         return wait_until(arrived, 30, 'the message arrives')
 
     def assert_arrives(self, title, lines, link):
@@ -121,7 +126,7 @@ class SlackTest(ChatCase):
     RECEIVERS = block('Slack', 'yaml')
 
     def test_the_manuals_example_and_its_end(self):
-        title, text, link = block('Chats', 'text').splitlines()
+        title, text, link = block('The message', 'text').splitlines()
         self.fire(alert('CorosyncQuorumAtRisk'), missing := alert('CorosyncMemberMissing', 3))
         self.assert_arrives(title, [text], link)
         self.resolve(missing)
@@ -143,21 +148,43 @@ class SlackTest(ChatCase):
         self.fire(*({'labels': {'alertname': f'Other{number}'}} for number in range(100)))
         self.wait_for(lambda message: re.fullmatch('FIRING: Other0, Other1, .*…', message.title))
 
-    def test_a_name_stays_text(self):
-        alerts = [alert('CorosyncClusterQuorumLost', cluster=name) for name in (
-            'a_b<c>&*', '<!channel> <@1> [a](b) &amp; :smile:', '`a` ~~b~~ ||c|| \\* "d" \'é\' {{ . }} %s $0')]
+    def test_the_longest_title_fits(self):
+        labels = {'cluster': 'c' * 255, 'severity': 's' * 255}
+        alerts = [{'labels': labels | {'alertname': f'Other{number}'}} for number in range(100)]
         self.fire(*alerts)
-        for one in alerts:
-            self.assert_arrives('FIRING: CorosyncClusterQuorumLost (critical)', [line(one)],
+        self.wait_for(lambda message: re.fullmatch(r'FIRING: Other0, .*… in c+… \(s+\)', message.title))
+        self.resolve(*alerts)
+        self.assertLessEqual(len(self.wait_for(lambda message: message.title.startswith('RESOLVED')).title), 256)
+
+    def test_the_title_has_the_cluster_of_a_basic_alert(self):
+        self.fire({'labels': {'alertname': 'CorosyncSplitBrain', 'severity': 'critical', 'cluster_name': 'lab'}})
+        self.wait_for(lambda message: message.title == 'FIRING: CorosyncSplitBrain in lab (critical)')
+
+    def test_a_name_stays_text(self):
+        in_titles = {
+            'hana_prod_1.köln-a': 'hana_prod_1.köln-a',
+            '_a_ __b__c<d>&*': '_a? ?b?c?d???',
+            '<!channel> <@1> [a](b) &amp; :smile:': '?!channel? ?@1? ?a?(b) ?amp; ?smile?',
+            '`a` ~~b~~ ||c|| \\* "d" \'é\' {{ . }} %s $0': '?a? ??b?? ??c?? ?? "d" \'é\' {{ . }} %s $0',
+            'a\nBcc b': 'a?Bcc b'}
+        alerts = {shown: alert('CorosyncClusterQuorumLost', cluster=name) for name, shown in in_titles.items()}
+        self.fire(*alerts.values())
+        for shown, one in alerts.items():
+            self.assert_arrives(f'FIRING: CorosyncClusterQuorumLost in {shown} (critical)', [line(one)],
                                 one['annotations']['runbook_url'])
 
-    def test_four_nodes_lose_quorum_briefly_and_one_alert_ends(self):
+    def test_the_all_clear_comes_only_when_the_last_of_four_nodes_has_recovered(self):
         alerts = [alert('CorosyncQuorumLostBriefly', node, instance=f'node{node}:10056') for node in range(1, 5)]
-        title, link = 'FIRING: CorosyncQuorumLostBriefly (warning)', alerts[0]['annotations']['runbook_url']
+        title, link = 'CorosyncQuorumLostBriefly in lab (warning)', alerts[0]['annotations']['runbook_url']
         self.fire(*alerts)
-        self.assert_arrives(title, [*map(line, alerts)], link)
+        self.assert_arrives(f'FIRING: {title}', [*map(line, alerts)], link)
         self.resolve(alerts[0])
-        self.assert_arrives(title, [*map(line, alerts[1:]), 'This is over:', line(alerts[0])], link)
+        self.assert_arrives(f'FIRING: {title}', [*map(line, alerts[1:]), 'This is over:', line(alerts[0])], link)
+        self.resolve(*alerts[1:3])
+        self.wait_for(lambda message: message.text.startswith(f'{line(alerts[3])}\nThis is over:'))
+        self.assertEqual({message.title for message in self.received()}, {f'FIRING: {title}'})
+        self.resolve(alerts[3])
+        self.wait_for(lambda message: message.title == f'RESOLVED: {title}' and line(alerts[3]) in message.text)
 
     def test_both_links_of_32_nodes_with_the_longest_names_fit_and_are_counted(self):
         alerts = [alert('CorosyncLinkDown', other, instance=f'{node:n>253}:10056', link=link, cluster='&*<' * 85)

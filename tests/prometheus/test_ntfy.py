@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""The manual's receivers for ntfy, with real Alertmanager and real ntfy. Its message has the expression of each
-alert, so a rule that grows may no longer fit. Debian 12 has no ntfy, so this fetches conda-forge's."""
+"""The manual's receivers for ntfy, with real Alertmanager and real ntfy, in the cases of the chats.
+Debian 12 has no ntfy, so this fetches conda-forge's."""
 
 import json
 import os
@@ -11,10 +11,11 @@ import socket
 import subprocess
 import sys
 import unittest
-import urllib.parse
 import urllib.request
 
-from test_chats import EXAMPLES, PROGRAM, ROOT, ChatCase, block, wait_until, yaml
+import test_chats
+from chats import plain_message
+from test_chats import EXAMPLES, PROGRAM, ROOT, alert, block, wait_until, yaml
 
 VERSION = '2.21.0'
 PREFIX = ROOT / 'build' / f'ntfy-{VERSION}'
@@ -27,18 +28,15 @@ LONG_NAME = 'n' * 80
 
 def alerts_of(number, rule):
     """From 32 nodes, as Prometheus sends them. Each name in them is long, and a text has its first variant."""
-    expression = ' '.join(re.sub('#.*', '', rule['expr']).split())
     annotations = {key: re.sub(r'{{ \$labels\.(instance|cluster|node) }}', LONG_NAME,
                                re.sub('{{- else.*?{{ end }}', '', text))
                    for key, text in rule['annotations'].items()}
-    return [{'labels': rule['labels'] | {'alertname': rule['alert'], 'cluster': str(number),
-                                         'instance': f'rule{number}.{node}.{LONG_NAME}:10056'},
-             'annotations': annotations,
-             'generatorURL': f'http://{LONG_NAME}:9090/graph?g0.expr={urllib.parse.quote_plus(expression)}&g0.tab=1'}
+    labels = rule['labels'] | {'alertname': rule['alert'], 'cluster': f'rule{number}.{LONG_NAME}'}
+    return [{'labels': labels | {'instance': f'{node}.{LONG_NAME}:10056'}, 'annotations': annotations}
             for node in range(32)]
 
 
-class NtfyTest(ChatCase):
+class NtfyTest(test_chats.SlackTest):
     RECEIVERS = block('ntfy', 'yaml')
 
     def start_service(self):
@@ -59,24 +57,31 @@ class NtfyTest(ChatCase):
         except OSError as error:
             self.fail(error)
 
-    def wait_for_each_rule(self, status):
+    def received(self):
+        return [plain_message(message['title'], message['message']) for message in self.messages()]
+
+    def wait_for_each_rule(self, status, words):
         def have_arrived():
-            messages = [message for message in self.messages() if f'Status: {status}' in message['message']]
-            self.assertEqual([], [rule['alert'] for number, rule in enumerate(RULES) if not any(
-                rule['alert'] in message['title'] and f'rule{number}.' in message['message'] for message in messages)])
+            titles = '\n'.join(message.title for message in self.received() if words in message.text)
+            self.assertEqual([], [rule['alert'] for number, rule in enumerate(RULES)
+                                  if f'{status}: {rule["alert"]} in rule{number}.' not in titles])
             return True
         wait_until(have_arrived, 30, f'each alert arrives as {status}')
 
     def test_each_alert_of_32_nodes_arrives_and_so_does_its_end(self):
-        alerts = [one for number, rule in enumerate(RULES) for one in alerts_of(number, rule)]
-        self.fire(*alerts)
-        self.wait_for_each_rule('Firing')
-        self.resolve(*alerts)
-        self.wait_for_each_rule('Resolved')
+        alerts = [alerts_of(number, rule) for number, rule in enumerate(RULES)]
+        self.fire(*(one for group in alerts for one in group))
+        self.wait_for_each_rule('FIRING', 'and 28 more')
+        self.resolve(*(one for group in alerts for one in group[:16]))
+        self.wait_for_each_rule('FIRING', 'and 12 more\nThis is over')
+        self.resolve(*(one for group in alerts for one in group[16:]))
+        self.wait_for_each_rule('RESOLVED', 'This is over')
 
-    def test_the_test_alert_needs_no_annotations(self):
-        self.fire({'labels': {'alertname': 'CorosyncTest', 'severity': 'critical'}})
-        self.assertIn('CorosyncTest', wait_until(self.messages, 30, 'it arrives')[0]['title'])
+    def test_only_a_critical_alert_has_the_highest_priority(self):
+        self.fire(alert('CorosyncClusterQuorumLost'), alert('CorosyncQuorumAtRisk', cluster='other'))
+        wait_until(lambda: len(self.messages()) == 2, 30, 'both arrive')
+        self.assertEqual({message['title'].split()[-1]: message.get('priority') for message in self.messages()},
+                         {'(critical)': 5, '(warning)': None})
 
 
 if __name__ == '__main__':

@@ -33,7 +33,7 @@ CONFIG = '/etc/prometheus/prometheus.yml'
 MAILS = '/tmp/mails'
 README, FLEET, NOTIFIED, FAQ = ((machine.ROOT / name).read_text()
                                 for name in ('README.md', 'docs/ansible.md', 'docs/notifications.md', 'docs/faq.md'))
-ON_CALL, TEAM = re.findall(r'{to: ([^,]+)', NOTIFIED)
+ON_CALL, TEAM = re.findall(r'\bto: ([\w@.]+)', NOTIFIED)
 
 
 def steps(text):

@@ -17,4 +17,5 @@ context.load_cert_chain(certificate, key)
 Controller(Mailbox(directory), hostname='127.0.0.1', port=int(port), tls_context=context, require_starttls=True,
            auth_required=True, auth_exclude_mechanism=['LOGIN'],  # Alertmanager does not know its prompt
            auth_callback=lambda _, *given: given == (user.encode(), password.encode())).start()
+print('listening', flush=True)
 signal.pause()
