@@ -109,7 +109,7 @@ inhibit_rules:
     target_matchers: ['alertname="CorosyncLinkDown"']
     equal: [job, instance, node_id]
 
-  # Each time a node disappears, the other nodes lose the token.
+  # Each time a node disappears, the other nodes lose the token, and it loses the vote of a quorum device.
   - source_matchers: ['alertname="CorosyncMembershipFlapping"', 'cluster!=""']
-    target_matchers: ['alertname="CorosyncTokenLosses"']
+    target_matchers: ['alertname=~"CorosyncTokenLosses|CorosyncQdeviceFlapping"']
     equal: [job, cluster]

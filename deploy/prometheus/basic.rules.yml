@@ -158,7 +158,7 @@ groups:
           description: >-
             Corosync on {{ $labels.instance }} hangs. Its services may still run while other nodes start them, too.
             Check on another node whether it was fenced.
-          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynchung
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosynchung"
 
       # If the name of your job does not contain `corosync`, write it here.
       - alert: CorosyncExporterDown

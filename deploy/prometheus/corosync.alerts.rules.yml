@@ -197,13 +197,14 @@ groups:
           (0 * group by (job, instance) (corosync_up == 1 unless corosync_quorate == 0) or group by (job, instance) (instance:corosync_target:info))
 
       # A node without quorum misses all others, so it does not count.
+      # The inner `min` and `max` merge the series from before and after a target got the label `cluster`.
       - alert: CorosyncMemberMissing
         expr: |
           min by (job, cluster, node_id, node, kept_labels) (
-            (corosync_node_member == 0 unless on (job, instance) corosync_quorate == 0)
+            min by (job, instance, node_id, node, kept_labels) (corosync_node_member == 0 unless on (job, instance) corosync_quorate == 0)
             * on (job, instance) group_left (cluster) instance:corosync_cluster:info
             # It inhibits CorosyncExporterDown, so after a return it waits up to three minutes for that node's exporter.
-            or 0 * (max_over_time(corosync_node_missing_seconds[3m]) > 180)
+            or 0 * max by (job, instance, node_id, node, kept_labels) (max_over_time(corosync_node_missing_seconds[3m]) > 180)
             * on (job, instance) group_left (cluster) instance:corosync_cluster:info
             and on (job, cluster, node_id, node) instance:corosync_exporter:up == 0
           )
@@ -235,7 +236,7 @@ groups:
           description: >-
             {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) has had no quorum since {{ $value | humanizeTimestamp }} or earlier.
             Check its links with corosync-cfgtool -s. Do not lower its expected votes.
-          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncquorumlost
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncquorumlost"
 
       # Nodes for which either alert above fires, once a scrape of their cluster has failed. Notifications may fail, too.
       - record: instance:corosync_loss:maybe_unheard
@@ -437,7 +438,7 @@ groups:
           description: >-
             Corosync on {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) hangs. Its services may still run while other nodes start them, too.
             Check on another node whether it was fenced.
-          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynchung
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosynchung"
 
       - alert: CorosyncWebConfigRejected
         expr: corosync_exporter_web_config_last_reload_successful{job!=""} == 0
@@ -764,6 +765,25 @@ groups:
             A node of cluster {{ $labels.cluster }} has left about {{ $value | printf "%.0f" }} times in half an hour.
             The status pages show which one. Check its load and its network.
           runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncmembershipflapping"
+
+      # Each return of the vote restarts the `for` of CorosyncQdeviceNotVoting. resets() counts the falls from 1 to 0.
+      # A reboot costs its own node's vote once, and a reboot of qnetd's host that of each node.
+      - alert: CorosyncQdeviceFlapping
+        expr: |
+          max by (job, cluster, kept_labels) (
+            instance:corosync_target:info * on (job, instance) group_left
+            max by (job, instance) (resets(corosync_qdevice_casting_vote[30m]) > 3)
+          )
+        # After CorosyncMembershipFlapping, because it inhibits it.
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: The quorum device's vote is lost again and again.
+          description: >-
+            A node of cluster {{ $labels.cluster }} has lost the quorum device's vote {{ $value }} times in half an hour.
+            Postpone reboots, and check the host of qnetd and the network to it.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncqdeviceflapping"
 
   - name: corosync-links
     rules:

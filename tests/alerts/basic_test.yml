@@ -180,7 +180,7 @@ tests:
             exp_annotations:
               summary: Corosync is running on a node but does not answer.
               description: "Corosync on b:1 hangs. Its services may still run while other nodes start them, too. Check on another node whether it was fenced."
-              runbook_url: http://b:1/runbook#corosynchung
+              runbook_url: /consoles/corosync-runbook.html#corosynchung
       - {alertname: CorosyncQuorumAtRisk, eval_time: 2m}
       - alertname: CorosyncQuorumAtRisk
         eval_time: 3m

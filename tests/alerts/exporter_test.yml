@@ -177,7 +177,7 @@ tests:
             exp_annotations:
               summary: Corosync is running on a node but does not answer.
               description: "Corosync on a:1 (node1 of cluster prod) hangs. Its services may still run while other nodes start them, too. Check on another node whether it was fenced."
-              runbook_url: http://a:1/runbook#corosynchung
+              runbook_url: /consoles/corosync-runbook.html#corosynchung
 
   - name: corosync hangs as the exporter starts, which waits for its connection
     interval: 15s
@@ -197,7 +197,7 @@ tests:
             exp_annotations:
               summary: Corosync is running on a node but does not answer.
               description: "Corosync on a:1 ( of cluster ) hangs. Its services may still run while other nodes start them, too. Check on another node whether it was fenced."
-              runbook_url: http://a:1/runbook#corosynchung
+              runbook_url: /consoles/corosync-runbook.html#corosynchung
 
   - name: corosync is busy, as in a partition that is not transitive, and says a word now and then
     interval: 15s

@@ -34,6 +34,21 @@ tests:
               description: "node2 (id 2) is not a member of cluster east. Check that it is on, and that corosync runs there."
               runbook_url: /consoles/corosync-runbook.html#corosyncmembermissing
 
+  # Prometheus may mark an old series as stale only two scrapes after the reload.
+  - name: a reload adds the label cluster while node2 is gone
+    interval: 15s
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="a:1"}', values: 1x20 _x2 stale}
+      - {series: 'corosync_node_member{job="corosync", instance="a:1", node_id="2", node="node2"}', values: 0x20 _x2 stale}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="a:1", node_id="2", node="node2"}', values: 900+15x20 stale}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: _x21 1x20}
+      - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: _x21 0x20}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: _x21 1215+15x20}
+    promql_expr_test:
+      - expr: group by (cluster, node, alertstate) (ALERTS{alertname="CorosyncMemberMissing"})
+        eval_time: 8m15s
+        exp_samples: [{labels: '{cluster="east", node="node2", alertstate="firing"}', value: 1}]
+
   - name: without a quorum provider there is no verdict, and members all the same
     interval: 15s
     input_series:

@@ -83,7 +83,7 @@ tests:
             exp_annotations:
               summary: A node has no quorum. Its HA services stop, or it is fenced.
               description: "a:1 ( of cluster east) has had no quorum since 1970-01-01 00:01:40 +0000 UTC or earlier. Check its links with corosync-cfgtool -s. Do not lower its expected votes."
-              runbook_url: http://a:1/runbook#corosyncquorumlost
+              runbook_url: /consoles/corosync-runbook.html#corosyncquorumlost
 
   # First c is cut off, and a minute later all nodes are. Then corosync restarts on a, and the exporter
   # restarts on b.

@@ -34,7 +34,7 @@ tests:
             exp_annotations:
               summary: A node has no quorum. Its HA services stop, or it is fenced.
               description: "a:1 (node7 of cluster east) has had no quorum since 1970-01-01 00:05:08 +0000 UTC or earlier. Check its links with corosync-cfgtool -s. Do not lower its expected votes."
-              runbook_url: http://a:1/runbook#corosyncquorumlost
+              runbook_url: /consoles/corosync-runbook.html#corosyncquorumlost
 
   - name: all nodes lose quorum, with nothing but job and instance on the series
     interval: 15s

@@ -165,7 +165,7 @@ class PlaybookTest(unittest.TestCase):
         own = self.monitor.read('curl', '--fail', '--silent', 'node1:10056/runbook')
         self.assertEqual(page[page.index('<main>'):], own[own.index('<main>'):])
 
-    def test_2a_if_prometheus_does_not_serve_the_runbook_alerts_link_to_their_exporter(self):
+    def test_2a_if_prometheus_does_not_serve_the_runbook_warnings_link_to_their_exporter(self):
         self.monitor.run('sh', '-c', 'echo ARGS=--web.console.templates=/none >>/etc/default/prometheus')
         self.addCleanup(self.monitor.run, 'sh', '-c',
                         "sed -i '$d' /etc/default/prometheus && systemctl restart prometheus")

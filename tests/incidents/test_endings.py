@@ -101,6 +101,14 @@ class EndingsTest(unittest.TestCase):
             'corosync_node_leaves_total' if node == 1 else 'corosync_totem_token_losses_total{phase="operational"}':
             4 * (time >= 120)}, end=2220)
 
+    def test_a_node_with_a_quorum_device_stops_flapping(self):
+        """It loses the device's vote a scrape before the other node sees it leave, or a scrape later."""
+        for loses, counts in ((1, 2), (2, 1)):
+            def page(node, time):
+                return {loses: {'corosync_qdevice_casting_vote': int(time % 240 < 120 or time > 960)},
+                        counts: {'corosync_node_leaves_total': min(4, (time + 120) // 240)}}[node]
+            self.assert_outlasts('MembershipFlapping', 'QdeviceFlapping', page, end=2400)
+
     def test_the_readings_resume_only_after_a_sync(self):
         self.assert_outlasts('SyncStuck', 'ReadingFails', lambda node, time: {
             'corosync_membership_unsettled_seconds': time * (time < REPAIR),
