@@ -51,6 +51,13 @@ class WriterTest : public ::testing::Test {
     }
     return total;
   }
+  [[nodiscard]] std::vector<std::string> names() const {
+    std::vector<std::string> found;
+    for (const Segment segment : segments_in(path)) {
+      found.push_back(name_of(segment));
+    }
+    return found;
+  }
 
   const TemporaryDirectory directory{};
   const std::filesystem::path path = directory.path() / "new" / "record";
@@ -111,6 +118,27 @@ TEST_F(WriterTest, AFlappingLinkDoesNotPushOutTheTimeBeforeTheNewestResets) {
   EXPECT_EQ(found.entries.back(), script.entries().back());
   EXPECT_THAT(content_of(path / name_of(segments_in(path).back())),
               ::testing::HasSubstr(R"("node":"node1")"));
+}
+
+TEST_F(WriterTest, EachOfTwoResetsInARowBeginsAFile) {
+  write(Script{}.start().reset("b").reset("c").entries());
+  EXPECT_THAT(names(),
+              ::testing::ElementsAre("record-00000001.jsonl", "record-00000002-after-reset.jsonl",
+                                     "record-00000003-after-reset.jsonl"));
+}
+
+TEST_F(WriterTest, AResetTakesTheEmptyFileOfAFailedAttemptOnlyIfThatWasForAReset) {
+  const std::vector<RecordEntry> entries = Script{}.start().reset("b").entries();
+  const std::span from_reset = std::span{entries}.last(2);
+  Writer writer{path, limits};
+  {
+    const FileSizeLimit full{0};
+    EXPECT_THROW(append_all(writer, entries), std::system_error);
+    EXPECT_THROW(append_all(writer, from_reset), std::system_error);
+  }
+  append_all(writer, from_reset);
+  EXPECT_THAT(names(),
+              ::testing::ElementsAre("record-00000001.jsonl", "record-00000002-after-reset.jsonl"));
 }
 
 TEST(LimitsTest, ARecordTakesLessThan4MbAndResetsAtMostHalfOfIt) {

@@ -284,6 +284,32 @@ TEST_F(LiveConfigTest, ARequestedRereadLoadsTheCertificate) {
   EXPECT_EQ(count(log_file_.text(), "is unchanged"), 0U);
 }
 
+TEST_F(LiveConfigTest, OnlyADemandOnCertificatesThatIsDroppedIsLessStrict) {
+  const std::string verified = "  client_auth_type: RequireAndVerifyClientCert\n";
+  const std::string issued = verified + "  client_ca_file: server.crt\n";
+  const std::string named = issued + "  client_allowed_sans: [monitor]\n";
+  const auto warnings = [&](const std::string& before, const std::string& after) {
+    const LogFile file;
+    const Logger log{LogLevel::info, LogFormat::logfmt, file.descriptor()};
+    {
+      write(tls + before);
+      LiveConfig config{file_, log, never};
+      write(tls + after);
+      config.reread();
+      EXPECT_TRUE(wait_until([&] { return count(file.text(), "configuration reloaded") == 1; }));
+    }
+    return count(file.text(), "less strict");
+  };
+  write_certificate(directory_.path());
+  EXPECT_EQ(warnings(named, issued), 1U);
+  EXPECT_EQ(warnings(issued, verified), 1U);
+  EXPECT_EQ(warnings(verified, ""), 1U);
+  EXPECT_EQ(warnings("", verified), 0U);
+  EXPECT_EQ(warnings(issued, named), 0U);
+  EXPECT_EQ(warnings(named, named + header), 0U);
+  EXPECT_EQ(warnings("", header), 0U);
+}
+
 TEST_F(LiveConfigTest, CertificatesAreRenewedWhileTheConfigurationHasAMistake) {
   write_certificate(directory_.path());
   write(tls);

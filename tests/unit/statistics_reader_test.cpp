@@ -343,6 +343,13 @@ TEST_F(StatisticsReaderTest, ANetworkWithoutAFaultIsReadAsSuch) {
   EXPECT_EQ(reader_.totem().network_fault, false);
 }
 
+TEST_F(StatisticsReaderTest, OnlyTheKeysOfKnetShowThatItRuns) {
+  set({{"stats.srp.mcast_retx", std::uint64_t{1}}});
+  EXPECT_FALSE(reader_.runs_knet());
+  set({{"stats.knet.handle.tx_crypt_packets", std::uint64_t{0}}});
+  EXPECT_TRUE(reader_.runs_knet());
+}
+
 TEST_F(StatisticsReaderTest, ReadsTheStatisticsMap) {
   fake_corosync::change([](Cluster& cluster) {
     cluster.cmap["stats.srp.mcast_retx"] = std::uint64_t{1};
