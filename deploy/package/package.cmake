@@ -71,11 +71,17 @@ endfunction()
 add_gzipped(corosync-exporter.8 ${generated}/corosync-exporter.8)
 add_gzipped(changelog ${generated}/changelog) # Debian's, by its name and form
 add_gzipped(CHANGELOG.md ${PROJECT_SOURCE_DIR}/CHANGELOG.md)
-add_custom_command( # as the changelog is packed
-  OUTPUT ${generated}/README.md
-  COMMAND sed "s/(CHANGELOG.md)/(CHANGELOG.md.gz)/" ${PROJECT_SOURCE_DIR}/README.md > ${generated}/README.md
-  DEPENDS ${PROJECT_SOURCE_DIR}/README.md
-  VERBATIM)
+set(link_to_changelog README.md docs/container.md docs/upgrade.md)
+file(MAKE_DIRECTORY ${generated}/docs)
+foreach(document IN LISTS link_to_changelog)
+  add_custom_command( # as the changelog is packed
+    OUTPUT ${generated}/${document}
+    COMMAND sed -E [=[s/(\]\([./]*CHANGELOG\.md)[^)]*/\1.gz/]=] ${PROJECT_SOURCE_DIR}/${document}
+      > ${generated}/${document}
+    DEPENDS ${PROJECT_SOURCE_DIR}/${document}
+    VERBATIM)
+endforeach()
+list(TRANSFORM link_to_changelog PREPEND ${generated}/)
 add_custom_command( # without its links to the sources, which are not installed
   OUTPUT ${generated}/ARCHITECTURE.md
   COMMAND sed -E [=[s#\[[a-z_/.]+\]\(((exporter|tests)/[^)]+)\)#\1#g]=] ${PROJECT_SOURCE_DIR}/ARCHITECTURE.md
@@ -116,7 +122,7 @@ add_custom_command(
   DEPENDS ${console_sources}
   VERBATIM)
 
-add_custom_target(package_files ALL DEPENDS ${generated}/README.md ${generated}/ARCHITECTURE.md ${rules} ${console}
+add_custom_target(package_files ALL DEPENDS ${link_to_changelog} ${generated}/ARCHITECTURE.md ${rules} ${console}
   ${generated}/corosync-exporter.8.gz ${generated}/changelog.gz ${generated}/CHANGELOG.md.gz)
 
 # ---- Where it goes ------------------------------------------------------------------------------
@@ -146,7 +152,8 @@ install(FILES ${generated}/copyright ${generated}/changelog.gz ${generated}/CHAN
 # The documents lie as in the source, so that their links hold.
 install(FILES ${generated}/README.md ${generated}/ARCHITECTURE.md CONTRIBUTING.md HACKING.md
   ${security} Dockerfile DESTINATION ${doc})
-install(DIRECTORY docs DESTINATION ${doc})
+install(DIRECTORY docs DESTINATION ${doc} PATTERN container.md EXCLUDE PATTERN upgrade.md EXCLUDE)
+install(FILES ${generated}/docs/container.md ${generated}/docs/upgrade.md DESTINATION ${doc}/docs)
 install(FILES dashboards/README.md DESTINATION ${doc}/dashboards)
 install(FILES deploy/prometheus/README.md DESTINATION ${doc}/deploy/prometheus)
 install(FILES deploy/compose.yaml DESTINATION ${doc}/deploy)

@@ -18,8 +18,8 @@ except ImportError:
     sys.exit(77)
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-SET_UP, MOVE = (re.search(r'```sh\n([^`]*mkdir deploy/local[^`]*)```', (ROOT / 'docs' / name).read_text())[1]
-                for name in ('container.md', 'upgrade.md'))
+SET_UP, MOVE = (re.search(r'```sh\n([^`]*mkdir deploy/local[^`]*)```', (ROOT / name).read_text())[1]
+                for name in ('docs/container.md', 'CHANGELOG.md'))
 TEMPLATE = 'deploy/prometheus/corosync.tmpl'
 TRACKED = 'deploy/prometheus/alertmanager.yml deploy/compose/targets/corosync.yml'
 MINE = '# my edit\n'
