@@ -107,6 +107,14 @@ class InstallTest(unittest.TestCase):
             text = text.replace(f'\n{key}', f'\n{key}{entries}')
         self.monitor.path(CONFIG).write_text(text)
 
+    def assert_stops_at_a_mistake(self, commands):
+        """In a shell like the user's, which goes on after a failure."""
+        text = self.monitor.path(CONFIG).read_text()
+        self.monitor.path(CONFIG).write_text(f'{text}mistake: 1\n')
+        output = self.monitor.read('bash', '-c', f'exec 2>&1\n{commands}echo "status $?"')
+        self.monitor.path(CONFIG).write_text(text)
+        self.assertRegex(output, r'field mistake not found.*\s*status 1\s*$')
+
     def open(self, address):
         return self.monitor.read('curl', '--fail', '--silent', '--show-error', address)
 
@@ -129,6 +137,7 @@ class InstallTest(unittest.TestCase):
         wait_until(lambda: 'quorate, 3 members' in self.node.read('bash', '-c', status), 30, status)
 
         self.add_to_configuration(block(configure, 'yaml'))
+        self.assert_stops_at_a_mistake(block(configure, 'sh'))
         self.monitor.run('rm', '-r', '/etc/prometheus/consoles')  # other builds of Prometheus lack it
         self.monitor.run('bash', '-ec', f'umask 077\n{block(configure, "sh")}')  # as on a hardened host
 
@@ -203,6 +212,7 @@ class InstallTest(unittest.TestCase):
         self.assert_succeeds(block(copy, 'sh'))
         file = self.monitor.path(*inline(edit, '/etc/'))
         file.write_text(re.sub(r'(?m)^receivers:\n( .*\n)+', lambda _: lines, file.read_text()))
+        self.assert_stops_at_a_mistake(block(reload, 'sh'))
         self.monitor.run('bash', '-ec', block(reload, 'sh'))
         self.wait_for_mail(ON_CALL, 'FIRING.*CorosyncTest', 60)
 
