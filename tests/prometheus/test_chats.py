@@ -7,6 +7,7 @@ import json
 import pathlib
 import re
 import shutil
+import socket
 import subprocess
 import sys
 import tempfile
@@ -71,6 +72,13 @@ class ChatCase(unittest.TestCase):
         threading.Thread(target=self.chats.serve_forever, args=[0.01]).start()
         self.addCleanup(self.chats.shutdown)
         return self.chats.url
+
+    def free_port(self):
+        """For a server that does not say which port it would choose. No other test gets this one."""
+        reserved = self.enterContext(socket.socket())
+        reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        reserved.bind(('127.0.0.1', 0))
+        return reserved.getsockname()[1]
 
     def with_address(self, text):
         return re.sub(r'https://[\w.]+', self.url, text) + f'global: {{telegram_api_url: "{self.url}"}}\n'

@@ -8,7 +8,6 @@ import importlib.util
 import os
 import pathlib
 import shutil
-import socket
 import subprocess
 import sys
 import tempfile
@@ -31,10 +30,7 @@ class EmailTest(test_chats.SlackTest):
         authority = Authority(work / 'authority')
         own = authority.issue('mail')
         self.enterContext(unittest.mock.patch.dict(os.environ, SSL_CERT_FILE=str(authority.certificate)))
-        reserved = self.enterContext(socket.socket())
-        reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        reserved.bind(('127.0.0.1', 0))
-        host, port = reserved.getsockname()
+        port = self.free_port()
         self.maildir = work / 'mails'
         process = self.enterContext(subprocess.Popen(
             [sys.executable, ROOT / 'tests/readme/mail_server.py', own.certificate, own.key, str(port),
@@ -42,7 +38,7 @@ class EmailTest(test_chats.SlackTest):
             stdout=subprocess.PIPE))
         self.addCleanup(process.kill)
         self.assertEqual(process.stdout.readline(), b'listening\n')
-        return f'{host}:{port}'
+        return f'127.0.0.1:{port}'
 
     def with_address(self, text):
         return text.replace(self.SETTINGS['smtp_smarthost'], self.url)

@@ -7,7 +7,6 @@ import json
 import os
 import re
 import shutil
-import socket
 import subprocess
 import sys
 import unittest
@@ -40,10 +39,7 @@ class NtfyTest(test_chats.SlackTest):
     RECEIVERS = block('ntfy', 'yaml')
 
     def start_service(self):
-        reserved = self.enterContext(socket.socket())  # ntfy does not say which free port it would choose
-        reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        reserved.bind(('127.0.0.1', 0))
-        address = f'127.0.0.1:{reserved.getsockname()[1]}'
+        address = f'127.0.0.1:{self.free_port()}'
         process = self.enterContext(subprocess.Popen(
             [NTFY, 'serve', f'--config={os.devnull}', f'--listen-http={address}',
              '--visitor-request-limit-exempt-hosts=127.0.0.1']))
