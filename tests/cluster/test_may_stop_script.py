@@ -31,6 +31,14 @@ class ScriptTest(MaintenanceCase):
         self.assertIn('must not stop', self.wait_for_script(1, ['node1,2'], 1))
         self.assertIn('no member has the name or id no"de', self.wait_for_script(1, ['no"de'], 3))
 
+    def test_a_line_break_separates_names_as_a_comma_does(self):
+        self.start_exporters()
+        for names in ('node2,', 'node2\n', '\nnode2\r\n'):
+            self.wait_for_script(1, [names], 0)
+        for names in ('node1\nnode2', 'node1\r\nnode2\r', '\nnode1,\n\nnode2'):
+            self.assertIn('must not stop: 1 of 3', self.wait_for_script(1, [names], 1))
+        self.assertIn('name a node', self.wait_for_script(1, ['\n'], 3))
+
     def test_a_member_that_was_not_asked_is_no_yes(self):
         self.start_exporters()
         self.wait_for_script(1, ['node1', url_of(2), url_of(3) + '/'], 0)
