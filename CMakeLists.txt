@@ -30,7 +30,14 @@ endif()
 if(NOT COROSYNC_EXPORTER_VERSION)
   execute_process(COMMAND ${PROJECT_SOURCE_DIR}/deploy/version
                   OUTPUT_VARIABLE COROSYNC_EXPORTER_VERSION OUTPUT_STRIP_TRAILING_WHITESPACE
-                  COMMAND_ERROR_IS_FATAL ANY)
+                  RESULT_VARIABLE failure)
+  if(failure AND EXISTS ${PROJECT_SOURCE_DIR}/.git)
+    set(COROSYNC_EXPORTER_VERSION ${PROJECT_VERSION}~git0)
+    message(WARNING "git names no commit of this clone, so the version is ${COROSYNC_EXPORTER_VERSION}. That sorts "
+      "before all other builds of ${PROJECT_VERSION}. To choose another, set COROSYNC_EXPORTER_VERSION.")
+  elseif(failure) # a release is built from an archive, and must not get that version
+    message(FATAL_ERROR "deploy/version failed: ${failure}")
+  endif()
 endif()
 
 set(CMAKE_CXX_STANDARD 20)

@@ -101,6 +101,28 @@ class ConfigureTest(unittest.TestCase):
         self.configure()
         self.assertRegex(self.commands()[f'{self.source}/exporter/base/version.cpp'], r'_REVISION=\\"unknown')
 
+    def test_a_clone_without_a_known_commit_gets_the_lowest_version(self):
+        git = self.source / '.git'
+        release = subprocess.check_output([self.source / 'deploy/version'], text=True).strip()
+        self.assertNotIn('git names no commit', self.said)
+        for make, remove in ((lambda: subprocess.run(['git', 'init', '-q', self.source], check=True), shutil.rmtree),
+                             (lambda: git.write_text('gitdir: /none\n'), os.unlink)):
+            make()
+            try:
+                self.assertRegex(self.configure(), 'CMake Warning.*git names no commit')
+                self.assertNotEqual(subprocess.run([self.source / 'deploy/version'], capture_output=True).returncode, 0)
+            finally:
+                remove(git)
+            version = re.search(r'EXPORTER_VERSION=\W*([\w.~]+)',
+                                self.commands()[f'{self.source}/exporter/base/version.cpp'])[1]
+            self.assertEqual(version, f'{release}~git0')
+            subprocess.run(['dpkg', '--compare-versions', version, 'lt', f'{release}~git19700101000000.0'], check=True)
+
+    def test_an_archive_never_gets_that_version(self):
+        self.addCleanup((self.source / 'deploy/version').chmod, 0o755)
+        (self.source / 'deploy/version').chmod(0o644)
+        self.assertIn('deploy/version failed', self.configure(status=1))
+
     def test_a_wrong_source_is_named(self):
         for variable in ('COROSYNC_EXPORTER_CIVETWEB_SOURCE', 'COROSYNC_EXPORTER_PROMETHEUS_CPP_SOURCE'):
             self.assertIn(f'{variable} is /none, but', self.configure(f'-D{variable}=/none', status=1))
