@@ -25,6 +25,7 @@ SKIPPED = 77  # ctest's SKIP_RETURN_CODE
 
 UNPACKED = '/root/archive'
 INSTALL = f'{UNPACKED}/install'
+UNIT = f'/etc/systemd/system/{SERVICE}'
 SECRETS = '/etc/exporter-secrets'
 COROSYNC_LIBRARIES = ('libquorum.so', 'libvotequorum.so', 'libcmap.so')
 
@@ -104,6 +105,43 @@ class PortableTest(MachineCase):
         self.assertTrue(self.machine.path(DEFAULTS).exists())
         self.run_in(INSTALL, '--purge')
         self.assertFalse(self.machine.path(DEFAULTS).exists() or self.machine.path(RECORD).exists())
+
+    def state(self):
+        return [self.machine.property(name) for name in ('UnitFileState', 'ActiveState')]
+
+    def assert_install_fails(self, *prefix):
+        done = self.machine.run(*prefix, INSTALL, check=False)
+        self.assertNotEqual(done.returncode, 0, done.stdout)
+        return done.stdout
+
+    def test_the_next_run_finishes_an_installation_of_the_archive(self):
+        for program in ('systemd-sysusers', 'systemctl'):
+            self.run_in(INSTALL, '--purge')
+            self.run_in('install', '-D', '/bin/false', f'/tmp/no-{program}/{program}')
+            self.assert_install_fails('env', f'PATH=/tmp/no-{program}:/usr/bin')
+            self.run_in(INSTALL)
+            self.assertEqual(self.state(), ['enabled', 'active'], program)
+
+    def test_the_next_run_starts_what_has_failed_but_not_what_was_stopped(self):
+        for occasion in ('installation', 'upgrade'):
+            self.machine.path(DEFAULTS).write_text('ARGS=--wrong\n')
+            self.assert_install_fails()
+            self.machine.path(DEFAULTS).write_text('')
+            self.run_in(INSTALL)
+            self.assertEqual(self.state(), ['enabled', 'active'], occasion)
+        self.run_in('systemctl', 'disable', '--now', SERVICE)
+        self.run_in(INSTALL)
+        self.assertEqual(self.state(), ['disabled', 'inactive'])
+
+    def test_the_archive_loses_no_change_to_its_unit(self):
+        self.run_in(INSTALL)
+        self.assertNotIn('former unit', self.run_in(INSTALL))
+        self.run_in('sed', '-i', 's/^RestartSec=2s/RestartSec=9s/', UNIT)
+        self.assertIn(f'{UNIT}.old', self.run_in(INSTALL))
+        self.assertIn('RestartSec=9s', self.run_in('cat', f'{UNIT}.old'))
+        self.run_in('sed', '-i', 's/$ARGS/--web.listen-address=127.0.0.1:10056/', UNIT)
+        self.assertIn('an ExecStart of your own', self.assert_install_fails())
+        self.assertIn('127.0.0.1', self.run_in('cat', UNIT))
 
     def test_the_archive_leaves_a_package_alone(self):
         self.rpm_does('--install', self.node, self.rpm)
