@@ -30,6 +30,15 @@ def _system(name, suite):
     return bootstrap.kept(suite, machine.ROOT / 'build' / 'machines' / f'{kind}-{suite}', [*packages, *more])
 
 
+def bare_monitor(suite):
+    """The network has no mirror, so /srv offers the packages that the manual installs."""
+    return bootstrap.kept(
+        suite, machine.ROOT / 'build' / 'machines' / f'bare-monitor-{suite}',
+        [*sorted(set(COMMON) - {'curl'}), 'apt-utils', 'python3-aiosmtpd'], '--aptopt=APT::Get::Assume-Yes "true"',
+        '--customize-hook=chroot "$1" sh -c "cd /srv && apt-get install --download-only --no-install-recommends '
+        '-o Dir::Cache::Archives=/srv curl prometheus prometheus-alertmanager && apt-ftparchive packages . >Packages"')
+
+
 class Network:
     def __init__(self, directory, suite=None, monitor=None):
         """`monitor`: another root directory for the host of Prometheus."""

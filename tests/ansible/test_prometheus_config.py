@@ -3,6 +3,7 @@
 """How the playbook edits prometheus.yml, and when it refuses to."""
 
 import pathlib
+import random
 import re
 import sys
 import textwrap
@@ -15,7 +16,7 @@ try:
 except ImportError:
     print('skipped: python3-yaml is not installed')
     sys.exit(77)
-from prometheus_config import MARKED, RULES, edit
+from prometheus_config import BEGIN, END, MARKED, RULES, edit
 
 JOB = {'job_name': 'corosync', 'scrape_interval': '15s', 'file_sd_configs': [{'files': ['corosync/targets.yml']}]}
 DEBIAN = '''global:
@@ -155,6 +156,88 @@ class EditTest(unittest.TestCase):
                 self.assertEqual(list(yaml.safe_load('\n'.join(result['lines'])) or {}), keys)
         self.assertIn('for other exporters', edited('scrape_configs: [{job_name: node, file_sd_configs: []}]',
                                                     job_name='node')['problem'])
+
+    def test_what_only_prometheus_takes_for_yaml_stays(self):
+        for old, new in ((': ', ':\t'), (' # a', '\t# a'), (':\n', ':\t\n'), (']\n', ']\t\n'),
+                         ("'prometheus'", '='), ("'prometheus'", '2026-13-45')):
+            with self.subTest(new):
+                text = DEBIAN.replace(old, new)
+                result = edited(text)['text']
+                self.assertEqual(MARKED.sub('', result), text)
+                self.assertEqual(MARKED.findall(result), MARKED.findall(edited(DEBIAN)['text']))
+        self.assertIn('rule_files:\t\t# none\n', edited('rule_files:\t[]\t# none\n')['text'])
+
+
+class MarksTest(unittest.TestCase):
+    """The user has edited a file with the playbook's entries, and the next run has other settings."""
+
+    TEXT = edited(DEBIAN.replace('# - "first', '- "first') + '  - {job_name: db}\nalerting: {}\n')['text']
+    BEFORE, BETWEEN, AFTER = TEXT.split(f'  {END}\n')
+
+    def with_ends(self, first=f'  {END}\n', second=f'  {END}\n'):
+        return self.BEFORE + first + self.BETWEEN + second + self.AFTER
+
+    def test_spaces_after_a_mark_do_not_matter(self):
+        for mark in (BEGIN, END):
+            for space in (' ', '\t', ' \r'):
+                for count in (1, 2):
+                    self.assertEqual(edited(self.TEXT.replace(mark, mark + space, count), scheme='https'),
+                                     edited(self.TEXT, scheme='https'))
+        self.assertEqual(edited(edited('')['text'].rstrip(), scheme='https'), edited('', scheme='https'))
+
+    def test_a_refusal_names_the_lines_of_the_marks(self):
+        copy = '  - {job_name: own, file_sd_configs: [{files: [corosync/targets.yml]}]}\n'
+        for text, problem in (
+                (self.with_ends(first=''), '^line 4 begins .* is missing'),
+                (self.with_ends(second=''), '^line 10 begins .* is missing'),
+                (self.with_ends(first=f'  - own.yml\n  {END}\n'), '^line 4 and line 7 must'),
+                (self.with_ends(first=f'  # - own.yml\n  {END}\n'), '^line 4 and line 7 must'),
+                (self.with_ends(second='') + END, '^line 10 and line 22 must'),
+                (self.with_ends(second=f'  {END}\n    honor_labels: true\n'), '^line 10 and line 16 must'),
+                (self.with_ends(second=f'{copy}  {END}\n'), '^line 10 and line 17 must'),
+                (self.with_ends(second=f'{END}\n{BEGIN}\n{copy}{END}\n'), '^line 17 and line 19 must')):
+            with self.subTest(text):
+                result = edited(text, scheme='https')
+                self.assertRegex(result['problem'], problem)
+                self.assertEqual(result['text'], text)
+
+    def test_a_missing_mark_does_not_stop_a_run_that_rewrites_nothing(self):
+        for text in (self.with_ends(first=''), self.with_ends(second='')):
+            self.assertEqual([edited(text)[key] for key in ('text', 'problem')], [text, ''])
+
+    def disturbed(self, chance):
+        lines = self.TEXT.splitlines(keepends=True)
+        for number in range(chance.randint(1, 3)):
+            marks = [index for index, line in enumerate(lines) if BEGIN in line or END in line]
+            index = chance.choice(marks) if chance.random() < 0.5 else chance.randrange(len(lines))
+            step = chance.choice(('delete', 'move', 'insert'))
+            if step == 'insert':
+                lines.insert(index, chance.choice((f'  - own{number}.yml\n', f'  - job_name: own{number}\n',
+                                                   '    honor_labels: true\n', 'remote_write: []\n', f'{END}\n')))
+            elif step == 'move':
+                lines.insert(chance.randrange(len(lines)), lines.pop(index))
+            else:
+                del lines[index]
+        return ''.join(lines)
+
+    @staticmethod
+    def of_the_user(text):
+        document = yaml.safe_load(text)
+        return document | {key: [entry for entry in document.get(key) or []
+                                 if entry != RULES and 'corosync/targets.yml' not in str(entry)]
+                           for key in ('rule_files', 'scrape_configs')}
+
+    def test_after_random_edits_it_refuses_or_keeps_each_entry_of_the_user(self):
+        rewritten = 0
+        for seed in range(200):
+            text = self.disturbed(random.Random(seed))
+            result = edited(text, scheme='https')
+            rewritten += result['is_changed']
+            if result['problem']:
+                self.assertEqual(result['text'], text)
+            else:
+                self.assertEqual(self.of_the_user(result['text']), self.of_the_user(text), f'seed {seed}:\n{text}')
+        self.assertGreater(rewritten, 20, 'an editor that always refuses would pass, too')
 
 
 if __name__ == '__main__':

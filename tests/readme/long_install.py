@@ -23,10 +23,9 @@ import unittest
 
 sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / name) for name in ('harness', 'package', 'ansible')]
 
-import bootstrap
 import certificates
 import machine
-from network import ADDRESSES, COMMON, NODES, Network
+from network import ADDRESSES, NODES, Network, bare_monitor
 from waiting import wait_until
 
 CONFIG = '/etc/prometheus/prometheus.yml'
@@ -48,15 +47,6 @@ def block(text, language):
 
 def inline(text, start):
     return re.findall(rf'`({start}[^`]*)`', text)
-
-
-def bare_monitor(suite):
-    """The network has no mirror, so /srv offers the packages that the manual installs."""
-    return bootstrap.kept(
-        suite, machine.ROOT / 'build' / 'machines' / f'bare-monitor-{suite}',
-        [*sorted(set(COMMON) - {'curl'}), 'apt-utils', 'python3-aiosmtpd'], '--aptopt=APT::Get::Assume-Yes "true"',
-        '--customize-hook=chroot "$1" sh -c "cd /srv && apt-get install --download-only --no-install-recommends '
-        '-o Dir::Cache::Archives=/srv curl prometheus prometheus-alertmanager && apt-ftparchive packages . >Packages"')
 
 
 class InstallTest(unittest.TestCase):

@@ -1,5 +1,24 @@
 # SPDX-License-Identifier: Apache-2.0
 ---
+- name: Read the present web configuration
+  ansible.builtin.slurp:
+    src: "{{ _corosync_exporter_web_file }}"
+  register: _corosync_exporter_present_web
+  failed_when: false
+  no_log: true  # it may contain a key
+  when: _corosync_exporter_web_config | length > 0
+
+# On the node, and before the settings change, so that the next run restarts it if this one does not get that far.
+- name: Note that the exporter needs a restart
+  ansible.builtin.file:
+    path: "{{ _corosync_exporter_restart_due }}"
+    state: touch
+    mode: "0644"
+  diff: false
+  when: >-
+    _corosync_exporter_args | sort != _corosync_exporter_present_args | sort
+    or (_corosync_exporter_web_config | length > 0 and _corosync_exporter_present_web_text != _corosync_exporter_web_text)
+
 - name: Configure HTTPS and passwords
   when: _corosync_exporter_web_config | length > 0
   block:
@@ -8,22 +27,14 @@
         name: corosync-exporter
         system: true
 
-    - name: Find out who wrote the present web configuration
-      ansible.builtin.command: head -n 1 {{ _corosync_exporter_web_file }}
-      register: _corosync_exporter_web_author
-      failed_when: false
-      changed_when: false
-      check_mode: false
-
     - name: Write the web configuration
       ansible.builtin.copy:
-        content: "{{ _corosync_exporter_header }}\n{{ _corosync_exporter_web_text }}"
+        content: "{{ _corosync_exporter_web_text }}"
         dest: "{{ _corosync_exporter_web_file }}"
         group: corosync-exporter
         mode: "0640"
-        backup: "{{ _corosync_exporter_web_author.stdout != _corosync_exporter_header }}"
+        backup: "{{ not _corosync_exporter_present_web_text.startswith(_corosync_exporter_header) }}"
       diff: false  # it may contain a key
-      register: _corosync_exporter_web_written
 
 # The other lines stay, so there is no backup.
 - name: Write the flags
@@ -36,11 +47,12 @@
       {% endfor %}
       ARGS="{{ _corosync_exporter_args | join(' ') }}"
     dest: "{{ _corosync_exporter_defaults_file }}"
-    mode: "0644"
+    mode: "{{ omit if _corosync_exporter_defaults.content is defined else '0644' }}"
+    follow: true
   when: (_corosync_exporter_args + _corosync_exporter_present_args) | length > 0
 
-- name: Note which run of the exporter has the old settings  # noqa: command-instead-of-module no-handler
+- name: Note which run of the exporter has the old settings  # noqa: command-instead-of-module
   ansible.builtin.command: systemctl show --property=InvocationID {{ _corosync_exporter_name }}
   register: _corosync_exporter_old_run
   changed_when: false
-  when: _corosync_exporter_web_written is changed or _corosync_exporter_args | sort != _corosync_exporter_present_args | sort
+  check_mode: false

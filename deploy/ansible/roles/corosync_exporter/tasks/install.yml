@@ -5,6 +5,7 @@
     content: "{{ _corosync_exporter_source.stdout }}"
     dest: "{{ _corosync_exporter_source_files[_corosync_exporter_manager] }}"
     mode: "0644"
+    backup: true  # the user may have written it
   register: _corosync_exporter_added
   when: corosync_exporter_repository | length > 0
 
@@ -14,7 +15,7 @@
     _corosync_exporter_wanted: "{{ _corosync_exporter_name }}"
   when:
     - corosync_exporter_repository | length > 0
-    - corosync_exporter_state == 'latest' or not _corosync_exporter_program.stat.exists
+    - corosync_exporter_state == 'latest' or not _corosync_exporter_is_installed
     - not (ansible_check_mode and _corosync_exporter_added is changed)
 
 - name: Install from the file
@@ -54,4 +55,4 @@
   ansible.builtin.file:
     path: "{{ _corosync_exporter_defaults_file }}.rpmnew"
     state: absent
-  when: _corosync_exporter_format == 'rpm' and not _corosync_exporter_program.stat.exists
+  when: _corosync_exporter_format == 'rpm' and not _corosync_exporter_is_installed

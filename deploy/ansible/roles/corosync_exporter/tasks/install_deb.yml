@@ -19,13 +19,13 @@
         corosync_exporter_repository | length > 0
         and corosync_exporter_repository | regex_replace('/$', '') ~ '/apt' in _corosync_exporter_update.stderr
       changed_when: false
-      when: not ansible_check_mode and (corosync_exporter_repository | length > 0 or not _corosync_exporter_program.stat.exists)
+      when: not ansible_check_mode and (corosync_exporter_repository | length > 0 or not _corosync_exporter_is_installed)
 
     - name: Ask apt what it would do
       ansible.builtin.command:
         argv: "{{ _corosync_exporter_apt + ['--simulate'] + _corosync_exporter_install }}"
       register: _corosync_exporter_plan
-      changed_when: ansible_check_mode and _corosync_exporter_plan.stdout is search('(?m)^Inst ')
+      changed_when: ansible_check_mode and _corosync_exporter_plan.stdout is search('(?m)^(Inst|Conf) ')
       check_mode: false
 
     - name: Check that apt leaves the cluster alone

@@ -19,20 +19,20 @@
         argv:
           - sh
           - -c
-          - test "$(systemctl show --property=InvocationID "$0")" != "$1" || systemctl try-restart "$0"
+          - test "$(systemctl show --property=InvocationID "$0")" != "$1" || systemctl try-restart "$0" && rm "$2"
           - "{{ _corosync_exporter_name }}"
           - "{{ _corosync_exporter_old_run.stdout }}"
-      changed_when: true
+          - "{{ _corosync_exporter_restart_due }}"
+        removes: "{{ _corosync_exporter_restart_due }}"
       failed_when: false  # verify.yml reports a failure, with the log
-      when: _corosync_exporter_old_run is not skipped
 
 # With --check, a new node lacks the program.
 - name: Check the result
-  when: _corosync_exporter_program.stat.exists or not ansible_check_mode
+  when: _corosync_exporter_is_installed or not ansible_check_mode
   block:
     - name: Let the new program check its settings
       ansible.builtin.include_tasks: check_settings.yml
-      when: not _corosync_exporter_program.stat.exists
+      when: not _corosync_exporter_is_installed
 
     - name: Verify
       ansible.builtin.include_tasks: verify.yml

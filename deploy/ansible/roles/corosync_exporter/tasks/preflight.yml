@@ -110,11 +110,22 @@
         ' For --web.listen-address, set corosync_exporter_web_listen_address.'
         if _corosync_exporter_lost | select('match', '--web.listen-address') | list else '' }}
 
+# If it has not, the program is there, but may lack its user and its access to corosync.
+- name: Ask whether dpkg has finished with the package
+  ansible.builtin.command: dpkg-query --status {{ _corosync_exporter_name }}
+  register: _corosync_exporter_dpkg
+  failed_when: false
+  changed_when: false
+  check_mode: false
+  when: _corosync_exporter_format == 'deb'
+
 - name: Remember the results
   ansible.builtin.set_fact:
     _corosync_exporter_checked: true
-    _corosync_exporter_program: "{{ _corosync_exporter_files.results[1] }}"
+    _corosync_exporter_is_installed: >-
+      {{ _corosync_exporter_files.results[1].stat.exists
+         and _corosync_exporter_dpkg.stdout | default('') is not search('(?m)^Status: .* (half-|unpacked)') }}
 
 - name: Let the installed program check its settings
   ansible.builtin.include_tasks: check_settings.yml
-  when: _corosync_exporter_program.stat.exists
+  when: _corosync_exporter_is_installed

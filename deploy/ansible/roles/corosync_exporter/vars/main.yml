@@ -26,7 +26,9 @@ _corosync_exporter_web_config: >-
   {{ {'tls_server_config': corosync_exporter_tls_server_config,
       'http_server_config': corosync_exporter_http_server_config,
       'basic_auth_users': corosync_exporter_basic_auth_users} | dict2items | selectattr('value') | list | items2dict }}
-_corosync_exporter_web_text: "{{ _corosync_exporter_web_config | default({}) | to_nice_yaml(indent=2) }}"
+_corosync_exporter_web_text: "{{ _corosync_exporter_header }}\n{{ _corosync_exporter_web_config | default({}) | to_nice_yaml(indent=2) }}"
+_corosync_exporter_present_web_text: "{{ _corosync_exporter_present_web.content | default('') | b64decode }}"
+_corosync_exporter_restart_due: /run/prometheus-corosync-exporter.restart-due  # a boot restarts the exporter, too
 _corosync_exporter_args: >-
   {{ (['--web.listen-address=' ~ corosync_exporter_web_listen_address]
       if corosync_exporter_web_listen_address != ':10056' else [])

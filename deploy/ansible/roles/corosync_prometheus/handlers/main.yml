@@ -11,3 +11,11 @@
     name: "{{ corosync_prometheus_service }}"
     state: reloaded
   listen: Check and reload Prometheus
+
+- name: Note the time of the reload
+  ansible.builtin.file:
+    path: "{{ _corosync_prometheus_reloaded }}"
+    state: touch
+    mode: "0644"
+  diff: false
+  listen: Check and reload Prometheus

@@ -10,6 +10,14 @@
     state: directory
     mode: "0755"
 
+# First, because its first line shows the next run that the directory is the role's.
+- name: Write the targets
+  ansible.builtin.template:
+    src: targets.yml.j2
+    dest: "{{ _corosync_prometheus_directory }}/targets.yml"
+    mode: "0644"
+  notify: Check and reload Prometheus
+
 - name: Serve the runbook
   ansible.builtin.import_tasks: runbook.yml
 
@@ -27,21 +35,56 @@
     label: "{{ item.item }}"
   notify: Check and reload Prometheus
 
-- name: Write the targets
-  ansible.builtin.template:
-    src: targets.yml.j2
-    dest: "{{ _corosync_prometheus_directory }}/targets.yml"
-    mode: "0644"
+- name: Edit the configuration
+  when: _corosync_prometheus_edit.is_changed
+  block:
+    # The installation on the nodes may have taken minutes.
+    - name: Look at the configuration again
+      ansible.builtin.stat:
+        path: "{{ corosync_prometheus_config_file }}"
+        follow: true
+      register: _corosync_prometheus_now
+
+    - name: Stop if somebody has changed it meanwhile
+      ansible.builtin.fail:
+        msg: "{{ corosync_prometheus_config_file }} has changed since the playbook read it. Run the playbook again."
+      when: _corosync_prometheus_now.stat.checksum != _corosync_prometheus_present.content | b64decode | checksum
+
+    - name: Note that Prometheus needs a reload
+      ansible.builtin.file:
+        path: "{{ _corosync_prometheus_reloaded }}"
+        state: absent
+      diff: false
+
+    # Without a mode and an owner, the file keeps its own. No backup: the edit loses nothing, and Ansible's backup
+    # can fail on overlayfs.
+    - name: Add the rules and the job to the configuration  # noqa: risky-file-permissions
+      ansible.builtin.copy:
+        content: "{{ _corosync_prometheus_edit.text }}"
+        dest: "{{ corosync_prometheus_config_file }}"
+        follow: true
+      notify: Check and reload Prometheus
+
+# This does not look at the time of the configuration, because the user decides when their own edits take effect.
+- name: Reload if an earlier run has ended before its reload
+  ansible.builtin.command:
+    argv: [find, "{{ _corosync_prometheus_directory }}/", -name, "*.yml", -newer, "{{ _corosync_prometheus_reloaded }}"]
+  register: _corosync_prometheus_newer
+  failed_when: false
+  changed_when: _corosync_prometheus_newer.rc != 0 or _corosync_prometheus_newer.stdout | length > 0
+  check_mode: false
   notify: Check and reload Prometheus
 
-# Without a mode and an owner, the file keeps its own. No backup: the edit loses nothing, and Ansible's backup
-# can fail on overlayfs.
-- name: Add the rules and the job to the configuration  # noqa: risky-file-permissions
-  ansible.builtin.copy:
-    content: "{{ _corosync_prometheus_edit.text }}"
-    dest: "{{ corosync_prometheus_config_file }}"
-    follow: true
-  when: _corosync_prometheus_edit.is_changed
+# systemd only sends a signal. So it reports success even if Prometheus cannot read a file, for example.
+- name: Reload if Prometheus has rejected its last reload
+  ansible.builtin.uri:
+    url: http://localhost:9090/metrics
+    return_content: true
+    use_proxy: false
+  register: _corosync_prometheus_metrics
+  failed_when: false
+  changed_when: _corosync_prometheus_metrics.content | default('') is search('(?m)^prometheus_config_last_reload_successful 0')
+  check_mode: false
   notify: Check and reload Prometheus
 
 - name: Say what was replaced or left alone

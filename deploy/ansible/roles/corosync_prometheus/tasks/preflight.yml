@@ -33,6 +33,23 @@
   changed_when: false
   check_mode: false
 
+- name: Look for the user's own files in the places of the role's
+  ansible.builtin.command:
+    argv: >-
+      {{ ['sh', '-c', 'cd "$0" && ! grep -q "Written by the Ansible role corosync_prometheus" targets.yml && ls "$@"',
+          _corosync_prometheus_directory, 'targets.yml'] + _corosync_prometheus_rule_files }}
+  register: _corosync_prometheus_foreign
+  failed_when: false
+  changed_when: false
+  check_mode: false
+
+- name: Stop if the role would replace them
+  ansible.builtin.fail:
+    msg: >-
+      {{ _corosync_prometheus_directory }} has files that the playbook would replace, and may not have written:
+      {{ _corosync_prometheus_foreign.stdout_lines | join(', ') }}. Move them elsewhere.
+  when: _corosync_prometheus_foreign.stdout | length > 0
+
 - name: Read corosync_prometheus_config_file
   ansible.builtin.slurp:
     src: "{{ corosync_prometheus_config_file }}"
