@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # For "deploy/quickstart --stack", which sources this file: runs an exporter on every node of the
-# throwaway cluster, and Debian's Prometheus and Alertmanager with deploy/prometheus on this
-# machine's loopback address. Uses children, cluster, nodes, records and the functions of quickstart.
+# throwaway cluster, and this machine's Prometheus and Alertmanager with deploy/prometheus on its
+# loopback address. Uses children, cluster, nodes, records and the functions of quickstart.
 
 prometheus_url=http://127.0.0.1:9090
 alertmanager_url=http://127.0.0.1:9093
@@ -17,6 +17,15 @@ stack_ports() {
     stack_port "$node"
   done
   echo "${prometheus_url##*:}" "${alertmanager_url##*:}"
+}
+
+# Beside a Prometheus from upstream's archive, deploy/packages does not install Debian's programs.
+find_stack() {
+  local lacking=""
+  command -v prometheus >/dev/null || lacking=prometheus
+  alertmanager=$(command -v prometheus-alertmanager || command -v alertmanager) ||
+    lacking+="${lacking:+ and }alertmanager"
+  [[ ! $lacking ]] || fail "--stack lacks $lacking. Put upstream's programs into /usr/local/bin, or leave out --stack"
 }
 
 start_stack() {
@@ -40,7 +49,7 @@ start_stack() {
   prometheus --config.file="$stack_dir/prometheus.yml" --storage.tsdb.path="$stack_dir/data" \
     --web.listen-address="${prometheus_url#http://}" --log.level=warn &
   children+=($!)
-  prometheus-alertmanager --config.file="$stack_dir/alertmanager.yml" \
+  "$alertmanager" --config.file="$stack_dir/alertmanager.yml" \
     --storage.path="$stack_dir/alertmanager" --cluster.listen-address= \
     --web.listen-address="${alertmanager_url#http://}" --log.level=warn &
   children+=($!)

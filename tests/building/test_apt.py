@@ -78,7 +78,10 @@ class LikeUbuntuTest(Case):
             write(source / 'debian/changelog', f'{name} (1) noble; urgency=low\n\n  * x\n\n'
                                                ' -- a <a@example.com>  Thu, 01 Jan 2026 00:00:00 +0000\n')
             do('dpkg-source', '--build', source, cwd=cls.repository / 'pool')
+        write(cls.shared / 'wget/etc/wgetrc', 'of the package')
+        write(cls.shared / 'wget/DEBIAN/conffiles', '/etc/wgetrc\n')
         for name, more in (('cmake', 'Version: 3.22.1-1ubuntu1'), ('cmark', 'Version: 1'), ('wget', 'Version: 1'),
+                           ('curl', 'Version: 1\nConflicts: procps'),
                            ('chromium-browser', 'Version: 2:1snap1\nProvides: chromium')):
             write(cls.shared / name / 'DEBIAN/control',
                   f'Package: {name}\n{more}\nArchitecture: all\nMaintainer: a <a@example.com>\nDescription: x\n')
@@ -121,7 +124,7 @@ class LikeUbuntuTest(Case):
               f'Signed-By: {self.shared / key}.gpg\n')
 
     def script(self, name, *arguments):
-        return run(self.clone / 'deploy' / name, *arguments, env=self.environment)
+        return run(self.clone / 'deploy' / name, *arguments, env=self.environment, start_new_session=True)
 
     def assert_fetches(self):
         done = self.script('civetweb')
@@ -167,6 +170,25 @@ class LikeUbuntuTest(Case):
         (self.work / 'bin' / 'apt-get').unlink()
         write(self.work / 'bin' / 'apt-get', '#!/bin/sh\nexit 1\n', 0o755)
         self.assertEqual(self.script('packages', 'test').stdout, '', 'the next run must not ask apt-get again')
+
+    def test_a_file_of_the_user_stays_without_a_question(self):
+        write(self.root / 'etc/wgetrc', 'mine')
+        done, added = self.install('test', lacking={'wget'})
+        self.assertEqual((done.returncode, added), (0, {'wget'}), done.stdout)
+        self.assertEqual((self.root / 'etc/wgetrc').read_text(), 'mine')
+
+    def test_no_package_is_removed(self):
+        done, added = self.install('page', lacking={'curl'})
+        self.assertEqual((done.returncode, added), (1, set()), done.stdout)
+        self.assertRegex(done.stdout, r'(?s)REMOVED:\s+procps.*apt would have to remove a package')
+
+    def test_ctrl_c_stops_a_download_but_lets_an_installation_finish(self):
+        ctrl_c = f"/bin/kill -INT -- -$(pgrep --oldest -f '{self.clone}/deploy/[p]ackages')"
+        for hook, wanted in ((f'APT::Update::Pre-Invoke {{"{ctrl_c}; sleep infinity";}};', set()),
+                             (f'DPkg::Pre-Invoke {{"{ctrl_c}";}};', {'wget'})):
+            write(self.etc / 'apt.conf.d/ctrl-c', hook)
+            done, added = self.install('test', lacking={'wget'})
+            self.assertEqual((done.returncode, added), (130, wanted), done.stdout)
 
     def test_an_old_cmake_of_apt_is_named_before_anything_is_installed(self):
         done, added = self.install('build', lacking={'cmake', 'cmark'})
