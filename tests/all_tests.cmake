@@ -69,7 +69,8 @@ add_test(NAME plain_configure COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}
 add_test(NAME plain_install
   COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/building/test_install.py ${PROJECT_SOURCE_DIR}/build/release)
 add_test(NAME other_systems COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/building/test_apt.py)
-set_tests_properties(plain_configure plain_install other_systems PROPERTIES
+add_test(NAME build_scripts COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/building/test_scripts.py)
+set_tests_properties(plain_configure plain_install other_systems build_scripts PROPERTIES
   LABELS release SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
 set_tests_properties(plain_install PROPERTIES FIXTURES_REQUIRED release RESOURCE_LOCK compiler)
 # What a plain cmake builds, with the system's civetweb and prometheus-cpp.
@@ -90,8 +91,9 @@ set_tests_properties(ansible_prometheus_config PROPERTIES LABELS static SKIP_RET
 add_test(NAME ansible_variables COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/ansible/test_variables.py)
 set_tests_properties(ansible_variables PROPERTIES LABELS release SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
 add_test(NAME ansible_playbook COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/ansible/long_playbook.py)
+add_test(NAME ansible_disturbed COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/ansible/long_disturbed.py)
 add_test(NAME repository_packages COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/repository/long_packages.py)
-set_tests_properties(ansible_playbook repository_packages PROPERTIES
+set_tests_properties(ansible_playbook ansible_disturbed repository_packages PROPERTIES
   LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 3600)
 foreach(suite bookworm trixie)
   add_test(NAME package_on_${suite}
@@ -99,7 +101,8 @@ foreach(suite bookworm trixie)
   add_test(NAME readme_on_${suite} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/readme/long_install.py ${suite})
   add_test(NAME neighbours_on_${suite}
     COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/package/test_neighbours.py ${suite})
-  set_tests_properties(package_on_${suite} neighbours_on_${suite} readme_on_${suite} PROPERTIES
+  add_test(NAME daemons_on_${suite} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/building/long_daemons.py ${suite})
+  set_tests_properties(package_on_${suite} neighbours_on_${suite} readme_on_${suite} daemons_on_${suite} PROPERTIES
     LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
 endforeach()
 

@@ -137,6 +137,15 @@ class RepositoryTest(unittest.TestCase):
                 self.site.add(*self.first)
         self.assertEqual(self.site.files(), before)
 
+    def test_another_site_stays(self):
+        for name in ('index.html', 'apt/dists/stable/Release'):
+            shutil.rmtree(self.site.directory)
+            (self.site.directory / name).parent.mkdir(parents=True)
+            (self.site.directory / name).write_text('mine')
+            with self.assertRaisesRegex(AssertionError, 'belongs to another site'):
+                self.site.add(*self.first)
+            self.assertEqual(self.site.files(), {name: b'mine'})
+
     def test_the_runbook_has_a_section_for_each_link_of_the_alerts(self):
         run(ROOT / 'deploy/prometheus/configure', '--runbook-url', f'{self.site.url}/runbook.html', self.work)
         rules = (self.work / 'corosync.alerts.rules.yml').read_text()
