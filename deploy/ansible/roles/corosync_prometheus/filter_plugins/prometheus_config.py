@@ -44,7 +44,7 @@ class Loader(yaml.SafeLoader):
 
 
 for tag in ('value', 'timestamp'):
-    yaml.add_constructor(f'tag:yaml.org,2002:{tag}', Loader.construct_scalar, Loader)
+    yaml.add_constructor(f'tag:yaml.org,2002:{tag}', lambda _, node: node.value, Loader)
 
 
 def edit(text: str, directory: str, job: dict[str, Any], groups: Sequence[dict[str, Any]] = (),
