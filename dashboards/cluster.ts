@@ -4,7 +4,7 @@
 import * as dashboard from '@grafana/grafana-foundation-sdk/dashboard';
 import { CLUSTER_UID, FLEET_UID, firstCluster, frame, instance, job } from './frame';
 import * as p from './panels';
-import { Questions, is, orNameless, withAddress } from './promql';
+import { Questions, is, orNameless, orNone, withAddress } from './promql';
 import { NONE, colours, mapping, thresholds, unknownMapping, verdictMapping, words } from './words';
 
 const ask = new Questions(['job', 'instance'], ['cluster']);
@@ -25,9 +25,6 @@ const mostOf = (family: string, range: string, ...labels: string[]): string =>
   ask.of('max', `increase(${ask.series(family)}[${range}])`, ...labels);
 const lastChange = (of: 'membership' | 'quorum', known: string): string =>
   `${largest(`corosync_${of}_last_change_timestamp_seconds`)} * 1000\nor ${is(NONE, largest(known))}`;
-
-// The nodes whose exporter has read the votes. Only these know that there is no quorum device, or no finding.
-const votesRead = ask.series('corosync_votequorum_expected_votes');
 
 export function clusterDashboard(): dashboard.Dashboard {
   const builder = frame({
@@ -261,9 +258,9 @@ function totem(builder: dashboard.DashboardBuilder): void {
     `${perNode('max', increase('corosync_scheduling_pauses_total', '$__range'))} > 0`))
     .withPanel(p.timeline({
       title: 'Redundant rings (corosync 2.4)',
-      description: 'A ring is faulty if any node has marked it so. Normal: both work. None: the cluster has one ring, or corosync 3, which has links instead.',
+      description: 'A ring is faulty if any node has marked it so. Normal: both work. None: the cluster has one ring, or corosync 3, which has links instead. The exporter needs its collector for links to see the rings.',
     }, { width: 24, height: 5 }, p.over(
-      ask.orOnly(largest('corosync_rrp_ring_faulty', 'ring'), 'ring', 'redundancy', -1), 'ring {{ring}}'))
+      orNone(largest('corosync_rrp_ring_faulty', 'ring'), ask.configurationRead(), 'ring', 'redundancy'), 'ring {{ring}}'))
       .mappings(mapping(words.ring)))
     .withPanel(p.bars({
       title: 'Token losses and consensus timeouts',
@@ -300,21 +297,23 @@ function totem(builder: dashboard.DashboardBuilder): void {
 }
 
 function device(builder: dashboard.DashboardBuilder): void {
+  // During a sync, only its votes show that there is a device.
+  const noDevice = `${ask.series('corosync_votequorum_expected_votes')} unless on (job, instance) ` +
+    `(${ask.series('corosync_qdevice_votes')} or ${ask.series('corosync_qdevice_info')})`;
   const states = ['registered', 'alive', 'casting_vote'].map((what) => ask.series(`corosync_qdevice_${what}`));
   builder
     .withRow(new dashboard.RowBuilder('Quorum device'))
     .withPanel(p.timeline({
       title: 'Quorum device on each node',
       description: 'Normal: the device votes on every member, or corosync.conf has no device. Missing: corosync-qdevice does not run. Registered, not alive: it hangs. Alive, not voting: it cannot reach its corosync-qnetd, or corosync-qnetd votes for other nodes.',
-    }, { width: 18, height: 6 }, p.over(ask.orOnly(ask.of('max',
+    }, { width: 18, height: 6 }, p.over(orNone(ask.of('max',
       `${states.join(' + ')} and on (job, instance) ${ask.series('corosync_qdevice_info')}`, 'node'),
-    'node', 'all nodes', -1), '{{node}}'))
+    noDevice, 'node', 'all nodes'), '{{node}}'))
       .mappings(mapping(words.device)))
     .withPanel(p.tiles({
       title: 'Votes of the quorum device',
       description: 'The number of votes that the quorum device adds. Normal with a device: the number in corosync.conf, or by default one less than the number of nodes.',
-    }, { width: 6, height: 6 }, p.now(ask.of('max', `${ask.series('corosync_qdevice_votes')}\nor ${is(NONE,
-      `${votesRead} unless on (job, instance) ${ask.series('corosync_qdevice_info')}`)}`), '{{cluster}}'))
+    }, { width: 6, height: 6 }, p.now(ask.of('max', `${ask.series('corosync_qdevice_votes')}\nor ${is(NONE, noDevice)}`), '{{cluster}}'))
       .colorMode(p.plainNumbers)
       .mappings(mapping(words.deviceVotes)));
 }
@@ -325,10 +324,10 @@ function configuration(builder: dashboard.DashboardBuilder): void {
     .withRow(new dashboard.RowBuilder('Configuration'))
     .withPanel(p.tiles({
       title: 'Findings',
-      description: 'The checks of the configuration that find something on any node. Normal: none, or only advice. WARNING: the cluster may fail at the next restart or fault. The status page of a node says what to change. Unknown: corosync does not answer on any node.',
+      description: 'The checks of the configuration that find something on any node. Normal: none, or only advice. WARNING: the cluster may fail at the next restart or fault. The status page of a node says what to change. Unknown: no exporter can read the configuration, as during a long sync.',
     }, { width: 24, height: 4 },
     p.now(ask.of('max', `${findings('warning')} or ${findings('info')} * 0`, 'check'), '{{check}}'),
-    p.now(`${ask.of('max', `${ask.series('corosync_config_finding')} or ${is(NONE, votesRead)}`)} == ${NONE}`, '{{cluster}}'))
+    p.now(`${ask.of('max', `${ask.series('corosync_config_finding')} or ${is(NONE, ask.configurationRead())}`)} == ${NONE}`, '{{cluster}}'))
       .mappings(mapping(words.finding)));
 }
 

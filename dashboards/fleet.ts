@@ -139,7 +139,7 @@ function clusters(builder: dashboard.DashboardBuilder): void {
     `${ask.by('max', ask.remembered(ask.newest(ask.series('corosync_host_last_reset_timestamp_seconds'), 'quorum')))} * 1000`,
     // No warning counts as 0 only if the exporter has read the votes, which the checks need.
     ask.by('sum', ask.of('max',
-      ask.newest(`${warnings} or ${ask.series('corosync_votequorum_expected_votes')} * 0`, 'check', 'severity'), 'check')),
+      ask.newest(`${warnings} or ${ask.configurationRead()} * 0`, 'check', 'severity'), 'check')),
   ].map((one) => Array.isArray(one) ? one.map(orNameless) : orNameless(one)))
     .sortBy(p.sorted(['State', 'descending'], ['Votes to spare', 'ascending'], ['Cluster', 'ascending']))
     .noValue('Unknown: does Prometheus scrape corosync-exporter?'));

@@ -13,6 +13,9 @@ const REMEMBERED = '1d';
 // default sync_timeout of a quorum device, and less than the usual timeout of a watchdog.
 const UNSETTLED_SECONDS = 30;
 
+// The default of --corosync.stale-after.
+const STALE_SECONDS = 15;
+
 const LABELLED = 'cluster=~"$cluster", cluster!=""';
 const UNLABELLED = 'cluster="", cluster_name=~"$cluster"';
 
@@ -157,11 +160,20 @@ export class Questions {
     return `${this.of('min', this.newest(answers, ...NODE), 'node')} != 0.5`;
   }
 
-  // For a state timeline whose query may return nothing: Grafana would show a message instead of the panel. In that
-  // case, returns one series with this value, and with this text in the label.
-  orOnly(vector: string, label: string, text: string, value: number): string {
-    return `${vector}\nor on () label_replace(${is(value, `min(${this.series('corosync_quorate')})`)}, "${label}", "${text}", "", "")`;
+  // The nodes whose exporter knows the configuration. Only these know that there is no second ring, or no finding.
+  // During a sync, it reads only the votes. Without the collector totem, the age of its reading tells.
+  configurationRead(): string {
+    const token = this.series('corosync_config_token_timeout_seconds');
+    const cmap = (what: string): string => this.series(`corosync_exporter_source_${what}`, 'source="cmap"');
+    return `(${token} or max without (source) (${cmap('age_seconds')} < ${STALE_SECONDS} and ${cmap('up')} == 1)\n` +
+      `unless last_over_time(${token}[5m]))`;
   }
+}
+
+// For a state timeline whose query may return nothing: Grafana would show a message instead of the panel. If `proof`
+// then has a result, returns one series with the value -1, and with this text in the label.
+export function orNone(vector: string, proof: string, label: string, text: string): string {
+  return `${vector}\nor on () label_replace(-group(${proof}), "${label}", "${text}", "", "")`;
 }
 
 // The series of the vector, all with this value.

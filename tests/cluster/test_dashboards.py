@@ -13,6 +13,7 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lab
+import qdevice
 import resets
 import tiles
 from prometheus import Prometheus
@@ -222,6 +223,13 @@ class DashboardsCase(case.ClusterCase):
                     if title not in known:
                         self.assertEqual((text.partition(':')[0], colour), ('Unknown', tiles.UNKNOWN))
 
+    def _says_none(self):
+        """The panels about the configuration that say that there is no device, ring, finding or warning."""
+        panels = {'Quorum device on each node': 'A', 'Votes of the quorum device': 'A', 'Findings': 'B',
+                  'Redundant rings (corosync 2.4)': 'A'}
+        return {title for title, ref in panels.items() if any(value < 0 for _, value in self._now(title, ref, cluster='lab'))
+                } | {'Config warnings' for value in self._fleet('I').values() if value == 0}
+
     def _count(self, tile):
         return sum(value for _, value in self._now(tile, 'A', 'Corosync / All clusters'))
 
@@ -300,6 +308,7 @@ class DashboardsTest(DashboardsCase):
         self._expect(missing=set(), verdict=1, spare=1, state='Fine')
         self._expect_may_stop({'node1': 1, 'node2': 1, 'node3': 1})
         self._expect_texts({'Options of votequorum': {'On'}, 'Findings': {'None'}})
+        self.assertEqual(len(self._says_none()), 5)
 
         self.lab.cut(3, 1)
         self._expect(missing=set(), verdict=1, spare=1, state='Check')
@@ -442,6 +451,28 @@ class UnsettledTest(DashboardsCase):
         self._expect_may_stop({})
 
 
+class HungDeviceTest(DashboardsCase):
+    NODES = 2
+    CONF = {'device': qdevice.CONF | {'timeout': 60_000, 'sync_timeout': 600_000}}
+
+    def test_no_panel_says_none_while_a_sync_hides_the_configuration(self):
+        device = qdevice.Qdevice(self.lab, self.work)
+        self.addCleanup(device.stop)
+        device.start_arbiter()
+        device.start_voting()
+        self._start_exporter(1, '--no-collector.totem')
+        self._start_prometheus()
+        wait_until(lambda: 'Redundant rings (corosync 2.4)' in self._says_none(), 30, 'it is known without totem', pause=0.5)
+        self.assertNotIn('Quorum device on each node', self._says_none())
+
+        device.freeze(1)
+        self.lab.kill(2, wait=False)
+        wait_until(lambda: self.prometheus.now('corosync_votequorum_expected_votes unless on () corosync_qdevice_info'),
+                   60, 'only the votes are known', pause=0.5)
+        self.assertEqual(self._says_none(), set())
+        self._expect_texts({'Findings': {'Unknown'}, 'Votes of the quorum device': {'1'}})
+
+
 class RestartsTest(DashboardsCase):
     def test_planned_restarts_are_fine_but_a_node_that_leaves_again_and_again_is_not(self):
         self._start()
@@ -505,4 +536,4 @@ def _address(node):
 
 
 if __name__ == '__main__':
-    case.main('prometheus', 'iptables', *resets.TOOLS)
+    case.main('prometheus', 'iptables', *qdevice.TOOLS, *resets.TOOLS)

@@ -2,6 +2,7 @@
 """A real quorum device for a lab: corosync-qnetd outside of the nodes, and corosync-qdevice on each."""
 
 import pathlib
+import signal
 import subprocess
 
 from waiting import wait_until
@@ -74,6 +75,9 @@ class Qdevice:
         for node in self._lab.nodes:
             if f'device {node}' in self._daemons:
                 self.leave(node)
+
+    def freeze(self, node):
+        self._daemons[f'device {node}'].send_signal(signal.SIGSTOP)
 
     def kill(self, node):
         self._kill(f'device {node}')
