@@ -39,7 +39,8 @@ add_test(NAME incidents COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incid
 add_test(NAME incidents_many COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/run --seed 4 --seeds 24 --incidents 30)
 add_test(NAME incidents_guest COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/test_guest.py)
 add_test(NAME incidents_endings COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/test_endings.py)
-set_tests_properties(incidents incidents_guest incidents_endings PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
+add_test(NAME incidents_reboots COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/test_reboots.py)
+set_tests_properties(incidents incidents_guest incidents_endings incidents_reboots PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
 set_tests_properties(incidents_many PROPERTIES LABELS long SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
 # Each rule needs a test that fails without it.
 add_check(alerts_have_tests alerts ${PROJECT_SOURCE_DIR} --self-test-rules)

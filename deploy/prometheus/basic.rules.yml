@@ -190,5 +190,5 @@ groups:
           severity: warning
         annotations:
           summary: A machine stopped without a shutdown, and has booted again.
-          description: "{{ $labels.instance }} booted within the last hour, after a reset. Read what it saw in /api/v1/report on its exporter."
-          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynchostreset
+          description: "{{ $labels.instance }} was reset, and has booted again within the last hour. Read what it saw in /api/v1/report on its exporter."
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosynchostreset"

@@ -688,13 +688,13 @@ groups:
         annotations:
           summary: A machine stopped without a shutdown, and has booted again.
           description: >-
-            {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) stopped without a shutdown after {{ $value | humanizeTimestamp }}.
+            {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) stopped without a shutdown after {{ $value | humanizeTimestamp }}, and has booted again.
             {{ if $labels.by }}Its watchdog reset it. {{ end -}}
             {{ if eq $labels.quorum "lost" }}It had lost quorum before.
             {{- else if eq $labels.quorum "held" }}It had quorum at its last entry.
             {{- else }}It is unknown whether it had quorum.{{ end }}
             Read what it saw in /api/v1/report on its exporter.
-          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynchostreset
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosynchostreset"
 
       # Each further reset is a new alert, because the label `resets` counts them. The machine may not stay up for long.
       - alert: CorosyncHostReset
@@ -712,10 +712,54 @@ groups:
         annotations:
           summary: A machine stopped without a shutdown again, and may be in a fence loop.
           description: >-
-            {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) has stopped without a shutdown {{ $value }} times in a row.
+            {{ $labels.instance }} ({{ $labels.node }} of cluster {{ $labels.cluster }}) has stopped without a shutdown {{ $value }} times in a row, and has booted again.
             {{ if $labels.by }}The last time, its watchdog reset it. {{ end -}}
             Keep it out of the cluster, and read /api/v1/report on its exporter.
-          runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosynchostreset
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosynchostreset"
+
+      # If all nodes reboot cleanly at once, each exporter starts anew, and none has counted a loss. The age of the
+      # exporters is no sign of that, because they also restart alone. corosync-quorum has Mimir's limit of 20 rules.
+      - alert: CorosyncQuorumLostBriefly
+        expr: |
+          group by (job, cluster, checksum, kept_labels) (instance:corosync_target:info)
+          # Corosync has restarted on more than half of the nodes,
+          and on (job, cluster, checksum) sum by (job, cluster, checksum) (max by (job, cluster, checksum, node_id) (
+            instance:corosync_target:info / on (job, instance) group_left max by (job, instance) (corosync_nodes > 1)
+            and on (job, instance) resets(corosync_totem_messages_received_total{message="token"}[10m]) > 0
+          )) > 0.501
+          # quorum was seen, then not, and now again,
+          and on (job, cluster, checksum) (
+            job_cluster:corosync_quorum_seen:timestamp_seconds > 0
+            and min_over_time(job_cluster:corosync_quorum_seen:timestamp_seconds[10m]) == 0
+            and resets(job_cluster:corosync_quorum_seen:timestamp_seconds[10m]) > 0
+            # no critical alert has reported that,
+            unless max_over_time(job_cluster:corosync_outage:open[15m]) == 1
+            unless max_over_time(job_cluster:corosync_sight_lost:open[15m]) == 1
+          )
+          unless on (job, cluster, checksum) (
+            instance:corosync_target:info and on (job, instance) (
+              # and no node reports a reset,
+              last_over_time(corosync_exporter_time_seconds[150s])
+              - last_over_time(corosync_host_last_reset_detected_timestamp_seconds[150s]) < 15 * 60
+              # or a loss that it has seen itself,
+              or last_over_time(corosync_exporter_time_seconds[150s])
+              - last_over_time(corosync_quorum_last_change_timestamp_seconds[150s]) < 15 * 60
+              and last_over_time(corosync_quorum_lost_since_start[150s]) == 1
+              # or has watched the others take turns, so that its own failed scrape explains the gap.
+              or last_over_time(corosync_node_leaves_total[150s]) > 0 and changes(corosync_node_leaves_total[15m]) > 0
+              and on (job, instance) min_over_time(up[15m]) == 0
+            )
+          )
+        keep_firing_for: 90s
+        labels:
+          severity: warning
+          scope: cluster
+        annotations:
+          summary: Corosync restarted on most nodes of a cluster, and for a moment none showed quorum.
+          description: >-
+            Corosync has restarted on most nodes of cluster {{ $labels.cluster }}, and for a moment none showed quorum.
+            Check that all services run, and that the nodes do not reboot at the same time.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncquorumlostbriefly"
 
       - alert: CorosyncStorageFails
         expr: |
@@ -767,12 +811,16 @@ groups:
           runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncmembershipflapping"
 
       # Each return of the vote restarts the `for` of CorosyncQdeviceNotVoting. resets() counts the falls from 1 to 0.
-      # A reboot costs its own node's vote once, and a reboot of qnetd's host that of each node.
+      # A stop of corosync-qdevice also ends its registration, and a gap of qnetd does not. A patch day has a few of
+      # each, so the two kinds do not add up.
       - alert: CorosyncQdeviceFlapping
         expr: |
           max by (job, cluster, kept_labels) (
             instance:corosync_target:info * on (job, instance) group_left
-            max by (job, instance) (resets(corosync_qdevice_casting_vote[30m]) > 3)
+            max by (job, instance) (
+              resets(corosync_qdevice_casting_vote[30m]) > 3
+              unless resets(corosync_qdevice_casting_vote[30m]) - (resets(corosync_qdevice_registered[30m]) <= 3) <= 3
+            )
           )
         # After CorosyncMembershipFlapping, because it inhibits it.
         for: 1m

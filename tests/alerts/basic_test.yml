@@ -196,8 +196,8 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "d:1"}
             exp_annotations:
               summary: A machine stopped without a shutdown, and has booted again.
-              description: "d:1 booted within the last hour, after a reset. Read what it saw in /api/v1/report on its exporter."
-              runbook_url: http://d:1/runbook#corosynchostreset
+              description: "d:1 was reset, and has booted again within the last hour. Read what it saw in /api/v1/report on its exporter."
+              runbook_url: /consoles/corosync-runbook.html#corosynchostreset
       - {alertname: CorosyncHostReset, eval_time: 61m}
       - {alertname: CorosyncReadingFails, eval_time: 4m}
       - alertname: CorosyncReadingFails

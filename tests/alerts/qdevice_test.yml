@@ -20,11 +20,13 @@ tests:
       - {series: 'corosync_qdevice_casting_vote{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: *flapping}
       - {series: 'corosync_qdevice_casting_vote{job="corosync", instance="b:1", cluster="east", node_id="1", node="node1"}', values: *flapping}
       - {series: 'corosync_qdevice_casting_vote{job="corosync", instance="b:1", cluster="east", node_id="2", node="node2"}', values: *flapping}
+      - series: 'corosync_qdevice_registered{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}'
+        values: 1x160
     alert_rule_test:
       - {alertname: CorosyncQdeviceFlapping, eval_time: 9m15s}
       - alertname: CorosyncQdeviceFlapping
         eval_time: 9m30s
-        exp_alerts:
+        exp_alerts: &four_times
           - exp_labels: {severity: warning, job: corosync, cluster: east}
             exp_annotations:
               summary: The quorum device's vote is lost again and again.
@@ -47,6 +49,31 @@ tests:
     promql_expr_test:
       - {expr: 'min(resets(corosync_qdevice_casting_vote[30m]))', eval_time: 20m, exp_samples: [{labels: '{}', value: 3}]}
       - {expr: 'count_over_time(ALERTS{alertname="CorosyncQdeviceFlapping"}[30m])', eval_time: 30m}
+
+  # The update and the reboot of the node each stop corosync-qdevice. Those of the other host each stop qnetd.
+  - name: a patch day
+    interval: 15s
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
+      - series: 'corosync_qdevice_registered{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}'
+        values: 1x3 0x1 1x3 0 stale _x3 0 1x64
+      - series: 'corosync_qdevice_casting_vote{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}'
+        values: 1x3 0x1 1x3 0 stale _x3 0 1x19 0 1x3 0x3 1x35
+    promql_expr_test:
+      - {expr: 'min(resets(corosync_qdevice_casting_vote[30m]))', eval_time: 20m, exp_samples: [{labels: '{}', value: 4}]}
+      - {expr: 'count_over_time(ALERTS{alertname="CorosyncQdeviceFlapping"}[30m])', eval_time: 20m}
+
+  - name: corosync-qdevice of one node stops four times
+    interval: 15s
+    input_series:
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x80}
+      - series: 'corosync_qdevice_registered{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}'
+        values: &stopping 1x7 0x1 1x7 0x1 1x7 0x1 1x7 0x1 1x40
+      - series: 'corosync_qdevice_casting_vote{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}'
+        values: *stopping
+    alert_rule_test:
+      - {alertname: CorosyncQdeviceFlapping, eval_time: 9m}
+      - {alertname: CorosyncQdeviceFlapping, eval_time: 11m, exp_alerts: *four_times}
 
   - name: qnetd is away for good, which is one loss
     interval: 1m

@@ -29,8 +29,8 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, quorum: lost}
             exp_annotations:
               summary: A machine stopped without a shutdown, and has booted again.
-              description: "a:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:01 +0000 UTC. It had lost quorum before. Read what it saw in /api/v1/report on its exporter."
-              runbook_url: http://a:1/runbook#corosynchostreset
+              description: "a:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:01 +0000 UTC, and has booted again. It had lost quorum before. Read what it saw in /api/v1/report on its exporter."
+              runbook_url: /consoles/corosync-runbook.html#corosynchostreset
       - {<<: *reset, eval_time: 62m}
       - {alertname: CorosyncHostReset, eval_time: 66m}
       - {alertname: CorosyncClusterReset, eval_time: 5m}
@@ -58,13 +58,13 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, quorum: held}
             exp_annotations:
               summary: A machine stopped without a shutdown, and has booted again.
-              description: "a:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:01 +0000 UTC. It had quorum at its last entry. Read what it saw in /api/v1/report on its exporter."
-              runbook_url: http://a:1/runbook#corosynchostreset
+              description: "a:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:01 +0000 UTC, and has booted again. It had quorum at its last entry. Read what it saw in /api/v1/report on its exporter."
+              runbook_url: /consoles/corosync-runbook.html#corosynchostreset
           - exp_labels: {severity: warning, job: corosync, instance: "b:1", cluster: east, quorum: unknown}
             exp_annotations:
               summary: A machine stopped without a shutdown, and has booted again.
-              description: "b:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:02 +0000 UTC. It is unknown whether it had quorum. Read what it saw in /api/v1/report on its exporter."
-              runbook_url: http://b:1/runbook#corosynchostreset
+              description: "b:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:02 +0000 UTC, and has booted again. It is unknown whether it had quorum. Read what it saw in /api/v1/report on its exporter."
+              runbook_url: /consoles/corosync-runbook.html#corosynchostreset
 
   - name: the exporters restart a day after the resets
     interval: 1m
@@ -305,18 +305,18 @@ tests:
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, quorum: lost, by: watchdog}
             exp_annotations:
               summary: A machine stopped without a shutdown, and has booted again.
-              description: "a:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:01 +0000 UTC. Its watchdog reset it. It had lost quorum before. Read what it saw in /api/v1/report on its exporter."
-              runbook_url: http://a:1/runbook#corosynchostreset
+              description: "a:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:01 +0000 UTC, and has booted again. Its watchdog reset it. It had lost quorum before. Read what it saw in /api/v1/report on its exporter."
+              runbook_url: /consoles/corosync-runbook.html#corosynchostreset
           - exp_labels: {severity: warning, job: corosync, instance: "b:1", cluster: east, quorum: lost}
             exp_annotations:
               summary: A machine stopped without a shutdown, and has booted again.
-              description: "b:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:02 +0000 UTC. It had lost quorum before. Read what it saw in /api/v1/report on its exporter."
-              runbook_url: http://b:1/runbook#corosynchostreset
+              description: "b:1 ( of cluster east) stopped without a shutdown after 1970-01-01 00:01:02 +0000 UTC, and has booted again. It had lost quorum before. Read what it saw in /api/v1/report on its exporter."
+              runbook_url: /consoles/corosync-runbook.html#corosynchostreset
           - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, quorum: lost, by: watchdog, resets: "2"}
             exp_annotations:
               summary: A machine stopped without a shutdown again, and may be in a fence loop.
-              description: "a:1 ( of cluster east) has stopped without a shutdown 2 times in a row. The last time, its watchdog reset it. Keep it out of the cluster, and read /api/v1/report on its exporter."
-              runbook_url: http://a:1/runbook#corosynchostreset
+              description: "a:1 ( of cluster east) has stopped without a shutdown 2 times in a row, and has booted again. The last time, its watchdog reset it. Keep it out of the cluster, and read /api/v1/report on its exporter."
+              runbook_url: /consoles/corosync-runbook.html#corosynchostreset
     promql_expr_test:
       - expr: group by (instance, by, resets) (ALERTS{alertname="CorosyncHostReset", alertstate="firing"})
         eval_time: 20m

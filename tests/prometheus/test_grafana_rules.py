@@ -93,8 +93,8 @@ class GrafanaRulesTest(unittest.TestCase):
     def test_without_one_the_manual_says_which_alerts_lack_a_link(self):
         self.configure()
         links = [(rule['labels']['severity'], 'runbook_url' in rule['annotations']) for rule in rules_of(self.file)]
-        self.assertEqual((links.count(('critical', True)), links.count(('warning', False))), (0, 2))
-        self.assertIn('the critical alerts and two warnings have no link', (ROOT / 'docs/basic-alerts.md').read_text())
+        self.assertEqual((links.count(('critical', True)), links.count(('warning', False))), (0, 3))
+        self.assertIn('critical alerts and three warnings have no link', (ROOT / 'docs/basic-alerts.md').read_text())
 
     def test_it_names_what_it_cannot_do(self):
         self.assertIn("not '/runbook.html'", self.configure('--runbook-url', '/runbook.html', status=2))
