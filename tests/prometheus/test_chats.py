@@ -138,11 +138,24 @@ class SlackTest(ChatCase):
         self.fire(alert('CorosyncQuorumAtRisk'), missing := alert('CorosyncMemberMissing', 3))
         self.assert_arrives(title, [text], link)
         self.resolve(missing)
-        self.assert_arrives(title.replace('FIRING', 'RESOLVED'), ['This is over:', text], link)
+        self.assert_arrives(title.replace('FIRING', 'RESOLVED'), ['No longer firing:', text], link)
 
     def test_the_test_alert_needs_no_annotations(self):
         self.fire({'labels': {'alertname': 'CorosyncTest', 'severity': 'critical'}})
         self.assert_arrives('FIRING: CorosyncTest (critical)', ['• CorosyncTest critical'], '')
+
+    def test_each_try_of_the_manuals_test_alert_arrives(self):
+        command = re.search(r'amtool .* alert add .*', MANUAL)[0].replace('localhost:9093', self.address)
+        for tries in (1, 2):
+            subprocess.run(['sh', '-c', command], check=True)
+            self.wait_for(lambda message: message.text.count('• CorosyncTest') == tries)
+
+    def test_a_summary_stands_in_for_a_missing_description(self):
+        for name, more, text in (('CorosyncA', {}, '• No <samples> *yet*. CorosyncA lab'),
+                                 ('CorosyncB', {'description': 'Only this.'}, '• Only this.')):
+            self.fire({'labels': {'alertname': name, 'cluster': 'lab'},
+                       'annotations': {'summary': 'No <samples> *yet*.'} | more})
+            self.assert_arrives(f'FIRING: {name} in lab', [text], '')
 
     def test_the_title_has_each_name_of_alerts_that_are_not_ours_once(self):
         alerts = [{'labels': {'alertname': name, 'severity': severity, 'instance': host}} for name, severity, host in (
@@ -150,7 +163,7 @@ class SlackTest(ChatCase):
         self.fire(*alerts)
         self.wait_for(lambda message: message.title == 'FIRING: DiskFull, Disk, Hot (')
         self.resolve(alerts[1])
-        self.wait_for(lambda message: message.title == 'FIRING: DiskFull, Hot (' and 'is over' in message.text)
+        self.wait_for(lambda message: message.title == 'FIRING: DiskFull, Hot (' and 'No longer' in message.text)
 
     def test_the_title_of_many_such_alerts_fits(self):
         self.fire(*({'labels': {'alertname': f'Other{number}'}} for number in range(100)))
@@ -187,9 +200,9 @@ class SlackTest(ChatCase):
         self.fire(*alerts)
         self.assert_arrives(f'FIRING: {title}', [*map(line, alerts)], link)
         self.resolve(alerts[0])
-        self.assert_arrives(f'FIRING: {title}', [*map(line, alerts[1:]), 'This is over:', line(alerts[0])], link)
+        self.assert_arrives(f'FIRING: {title}', [*map(line, alerts[1:]), 'No longer firing:', line(alerts[0])], link)
         self.resolve(*alerts[1:3])
-        self.wait_for(lambda message: message.text.startswith(f'{line(alerts[3])}\nThis is over:'))
+        self.wait_for(lambda message: message.text.startswith(f'{line(alerts[3])}\nNo longer firing:'))
         self.assertEqual({message.title for message in self.received()}, {f'FIRING: {title}'})
         self.resolve(alerts[3])
         self.wait_for(lambda message: message.title == f'RESOLVED: {title}' and line(alerts[3]) in message.text)
@@ -201,7 +214,7 @@ class SlackTest(ChatCase):
         self.wait_for(lambda message: re.fullmatch(r'(• .*\n){4}… and 1980 more', message.text))
         self.resolve(*alerts[:1000])
         message = self.wait_for(lambda message: re.fullmatch(
-            r'(• .*\n){4}… and \d+ more\nThis is over:\n(• .*\n){4}… and \d+ more', message.text))
+            r'(• .*\n){4}… and \d+ more\nNo longer firing:\n(• .*\n){4}… and \d+ more', message.text))
         self.assertEqual(message.link, alerts[0]['annotations']['runbook_url'])
 
 

@@ -69,9 +69,9 @@ class NtfyTest(test_chats.SlackTest):
         self.fire(*(one for group in alerts for one in group))
         self.wait_for_each_rule('FIRING', 'and 28 more')
         self.resolve(*(one for group in alerts for one in group[:16]))
-        self.wait_for_each_rule('FIRING', 'and 12 more\nThis is over')
+        self.wait_for_each_rule('FIRING', 'and 12 more\nNo longer firing')
         self.resolve(*(one for group in alerts for one in group[16:]))
-        self.wait_for_each_rule('RESOLVED', 'This is over')
+        self.wait_for_each_rule('RESOLVED', 'No longer firing')
 
     def test_only_a_critical_alert_has_the_highest_priority(self):
         self.fire(alert('CorosyncClusterQuorumLost'), alert('CorosyncQuorumAtRisk', cluster='other'))

@@ -47,15 +47,14 @@ class CloneTest(unittest.TestCase):
     def edit(self, files):
         self.shell(f'printf "{MINE}" | tee -a {files}')
 
-    def assert_containers_get_the_edits(self, template=None):
+    def assert_containers_get_the_edits(self, template):
         services = yaml.safe_load(self.shell('docker-compose --file deploy/compose.yaml config'))['services']
         volumes = [(volume['source'], volume['target']) if isinstance(volume, dict) else volume.split(':')[:2]
                    for service in services.values() for volume in service['volumes']]
         mounted = {target: pathlib.Path(source) for source, target in volumes}
         self.assertIn(MINE, (mounted['/etc/alertmanager'] / 'alertmanager.yml').read_text())
         self.assertIn(MINE, (mounted['/etc/prometheus/targets'] / 'corosync.yml').read_text())
-        if template:
-            self.assertIn(template, (mounted['/etc/alertmanager'] / 'corosync.tmpl').read_text(encoding='utf-8'))
+        self.assertIn(template, (mounted['/etc/alertmanager'] / 'corosync.tmpl').read_text(encoding='utf-8'))
 
     def assert_is_current_and_clean(self):
         self.assertEqual(self.shell('git status --porcelain; git diff @{upstream}'), '')
@@ -82,12 +81,12 @@ class CloneTest(unittest.TestCase):
         self.assert_is_current_and_clean()
         self.assert_containers_get_the_edits(MINE)
 
-    def test_the_move_needs_no_template_and_no_second_run_overwrites_it(self):
+    def test_the_move_adds_the_template_and_no_second_run_overwrites_it(self):
         self.edit(TRACKED)
         self.shell(MOVE)
         self.shell(f'! ({MOVE}) && ! ({SET_UP})')
         self.assert_is_current_and_clean()
-        self.assert_containers_get_the_edits()
+        self.assert_containers_get_the_edits('corosync.title')
 
 
 if __name__ == '__main__':
