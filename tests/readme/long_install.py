@@ -20,6 +20,7 @@ import sys
 import tempfile
 import textwrap
 import unittest
+import urllib.parse
 
 sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / name) for name in ('harness', 'package', 'ansible')]
 
@@ -144,6 +145,7 @@ class InstallTest(unittest.TestCase):
         link = alert['annotations']['runbook_url']
         self.wait_for_mail(TEAM, f'FIRING.*{name}', 2 * 60)
         self.assertIn(f'<h2 id="{link.partition("#")[2]}">{name}', self.open(link))
+        self.open(urllib.parse.urljoin(link, re.search(r'<a href="([^#"]+)"', self.open(link))[1]))  # the way back
         self.node.run('bash', '-c', start)
         wait_until(lambda: not self.firing(), 60, 'the alert ends', pause=2)
         ever = self.network.prometheus('query?query=count_over_time(ALERTS[1h])')['result']
