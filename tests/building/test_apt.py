@@ -114,7 +114,7 @@ class LikeUbuntuTest(Case):
             (self.root / directory).mkdir(parents=True)
         write(self.status, '')
         write(self.work / 'apt.conf', f'Dir "{self.root}";\nDir::State::status "{self.status}";\n'
-              f'DPkg::Options {{"--root={self.root}"; "--log=/dev/null";}};\n')
+              f'DPkg::Options {{"--root={self.root}"; "--log=/dev/null"; "--refuse-confold,confdef";}};\n')
         self.environment = {'APT_CONFIG': self.work / 'apt.conf', 'DPKG_ADMINDIR': self.status.parent,
                             'PATH': path_without(self.work / 'bin', 'cmake')}
 
