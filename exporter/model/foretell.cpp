@@ -240,6 +240,14 @@ Foretold by_the_rules(const Partition& partition, const std::vector<NodeId>& sto
   return found(decision.outlook, decision.cause);
 }
 
+bool lacks_device_vote(const Partition& partition, const Remaining& rest,
+                       const Foretold& foretold) {
+  const auto remains = [&](NodeId id) { return rest.contains(id); };
+  return foretold.outlook == Outlook::lost && foretold.cause == Cause::votes &&
+         foretold.votes_left + partition.configured_device_votes >= foretold.votes_required &&
+         (!partition.device || std::ranges::none_of(partition.device->voting_on, remains));
+}
+
 std::optional<Cause> doubt_about(const Partition& partition, const Remaining& rest) {
   if (partition.is_busy) {
     return Cause::busy;
@@ -321,9 +329,10 @@ std::optional<std::vector<NodeId>> members_named(const View& view,
 
 Foretold foretell(const Partition& partition, const std::vector<NodeId>& stopping, Stop how) {
   Foretold foretold = by_the_rules(partition, stopping, how);
+  const Remaining rest{partition.members, stopping};
+  foretold.lacks_device_vote = lacks_device_vote(partition, rest, foretold);
   // A no remains: fewer members do not make a stop safe, and some scripts stop only at a no.
-  if (const auto doubt = doubt_about(partition, {partition.members, stopping});
-      doubt && foretold.outlook != Outlook::lost) {
+  if (const auto doubt = doubt_about(partition, rest); doubt && foretold.outlook != Outlook::lost) {
     foretold.outlook = Outlook::unknown;
     foretold.cause = *doubt;
   }
@@ -356,9 +365,10 @@ std::variant<Partition, Cause> partition_of(const View& view) {
       .auto_tie_breaker = votes->auto_tie_breaker,
       .allow_downscale = votes->allow_downscale,
       .rules = view.quorum_rules(),
+      .configured_device_votes = votes->qdevice.value_or(0),
       .is_proven = view.is_settled(),
       .is_busy = was_interrupted(view, Source::votequorum) || was_interrupted(view, Source::cfg)};
-  Partition::Device device{.votes = votes->qdevice.value_or(0),
+  Partition::Device device{.votes = partition.configured_device_votes,
                            .cast = view.device_cast().value_or(0)};
   for (const NodeId id : view.membership()->members) {
     const auto voter = votes->nodes.find(id);

@@ -46,7 +46,8 @@ struct Partition {
     std::vector<NodeId> voting_on{};     // the members on which it casts its votes now
     std::optional<DeviceRules> rules{};  // empty if they could not be read
   };
-  std::optional<Device> device{};
+  std::optional<Device> device{};  // only if it votes on a member
+  std::uint32_t configured_device_votes = 0;
   // Members that are not in this node's node list. It cannot send to them, so the ring may hold
   // only through a node that stops.
   std::vector<NodeId> unlisted{};
@@ -95,6 +96,8 @@ struct Foretold {
   std::uint32_t votes_left = 0;      // of the other nodes, without the quorum device
   std::uint32_t votes_required = 0;  // after the stop
   std::uint32_t votes_present = 0;   // of all nodes now, without the quorum device
+  // The device votes on no remaining node, and its votes would have been enough.
+  bool lacks_device_vote = false;
   bool operator==(const Foretold&) const = default;
 };
 

@@ -19,10 +19,11 @@ std::string reason_for(const model::Foretold& foretold) {
   const bool stays = foretold.outlook == Outlook::quorate;
   const std::string left = std::to_string(foretold.votes_left) + " of " +
                            counted(foretold.votes_present, "vote") + " would remain";
-  std::string against = left + ", " + std::to_string(foretold.votes_required) + " needed";
+  const std::string against = left + ", " + std::to_string(foretold.votes_required) + " needed";
   switch (foretold.cause) {
     case Cause::votes:
-      return against;
+      return against +
+             (foretold.lacks_device_vote ? ", and the vote of the quorum device is missing" : "");
     case Cause::tie_breaker:
       if (foretold.outlook == Outlook::unknown) {
         return left + ", but it is unknown which node breaks the tie";

@@ -78,7 +78,7 @@ class FfsplitTest(DeviceCase):
 
     def test_without_qnetd_none_may_stop(self):
         self.device.kill_arbiter()
-        self.wait_for_answer(2, 1, False, 'votes')
+        self.assertIn('the vote of the quorum device is missing', self.wait_for_answer(2, 1, False, 'votes')['reason'])
         self.lab.stop(1)
         self.assert_quorate([2], False)
 

@@ -378,6 +378,35 @@ TEST(MayStopTest, AYesThatReliesOnQnetdWaitsForItsAddress) {
   EXPECT_EQ(seen.answer("node2"), "unknown not_read");
 }
 
+TEST(MayStopTest, ANoNamesTheMissingVoteOfTheDeviceIfThatWouldBeEnough) {
+  const auto silent_on = [](Seen seen, const std::vector<std::uint32_t>& nodes) {
+    seen.with_device("ffsplit").votes.present -= 1;
+    for (const std::uint32_t node : nodes) {
+      seen.votes.nodes[id(node)].qdevice->casting_vote = false;
+    }
+    return seen;
+  };
+  const auto words = [](const Seen& seen, const std::vector<std::string>& names) {
+    return seen.viewed(
+        [&](const View& view, SteadyTime) { return in_words(foretell(view, names, Stop::clean)); });
+  };
+  const std::string no = "must not stop: 1 of 2 votes would remain, 2 needed";
+  for (const Seen& two : {silent_on({2, 2}, {1, 2}), silent_on({2, 2}, {1})}) {
+    EXPECT_EQ(words(two, {"2"}), no + ", and the vote of the quorum device is missing");
+    EXPECT_EQ(two.answer("2"), "no votes");
+  }
+  EXPECT_EQ(words({2, 2}, {"2"}), no);
+  const Seen four = silent_on({4, 4}, {1, 2, 3, 4});
+  EXPECT_EQ(words(four, {"2"}), "may stop: 3 of 4 votes would remain, 3 needed");
+  EXPECT_EQ(words(four, {"2", "3", "4"}), "must not stop: 1 of 4 votes would remain, 3 needed");
+  // It votes now, but ffsplit would refuse so few nodes.
+  Seen heavy{4, 4};
+  heavy.votes.nodes[id(1)].votes = 3;
+  heavy.votes.expected = heavy.votes.present = 6;
+  EXPECT_EQ(words(heavy.with_device("ffsplit"), {"2", "3", "4"}),
+            "must not stop: 3 of 6 votes would remain, 4 needed");
+}
+
 TEST(MayStopTest, TheAnswerSaysWhereTheOtherExportersAre) {
   const std::string json = Seen{3, 2}.viewed([](const View& view, SteadyTime now) {
     return may_stop_json(answer_about(view, {"node2"}, now), view);
