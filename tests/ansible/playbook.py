@@ -19,8 +19,8 @@ class Run:
                   'DISTURB_BEFORE': disturb[0], 'DISTURB_WITH': disturb[1]} if disturb else {}
         home = inventory.parent / 'ansible'
         done = subprocess.run(
-            [*prefix, 'ansible-playbook', '-i', inventory, '--extra-vars', json.dumps(variables), *arguments,
-             ANSIBLE / playbook],
+            [*prefix, 'env', '--default-signal=INT', 'ansible-playbook', '-i', inventory,
+             '--extra-vars', json.dumps(variables), *arguments, ANSIBLE / playbook],
             env=os.environ | {'LC_ALL': 'C.UTF-8', 'ANSIBLE_HOME': str(home), 'ANSIBLE_NOCOLOR': '1',
                               'ANSIBLE_SSH_CONTROL_PATH_DIR': str(home / 'ssh')} | plugin,
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)

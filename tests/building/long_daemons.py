@@ -36,7 +36,8 @@ class DaemonsTest(unittest.TestCase):
         return self.host.read('sh', '-ec', commands)
 
     def install(self, succeeds=True):
-        done = self.host.run('setsid', '--wait', 'sh', '-c', 'echo $$ >/tmp/pid; exec /tmp/packages stack', check=False)
+        done = self.host.run('setsid', '--wait', 'env', '--default-signal=INT', 'sh', '-c',
+                             'echo $$ >/tmp/pid; exec /tmp/packages stack', check=False)
         self.assertEqual(done.returncode == 0, succeeds, done.stdout)
         return done.stdout
 
@@ -59,6 +60,7 @@ class DaemonsTest(unittest.TestCase):
         self.install()
         self.assert_are_off()
         self.assertEqual(self.shell('dpkg --audit; find /etc /usr/sbin -name "S*prometheus*" -o -name policy-rc.d'), '')
+        self.assertEqual(self.shell('find /var/lib -name "corosync-exporter*"'), '')
         self.assertEqual(self.install(), '')
 
     def test_after_ctrl_c(self):
@@ -86,6 +88,14 @@ class DaemonsTest(unittest.TestCase):
         self.install(succeeds=False)
         self.shell('dpkg --configure -a')
         self.assert_are_off()
+
+    def test_an_interrupted_installation_of_the_user_is_left_to_them(self):
+        self.disturb('deb-systemd-helper', 'kill -KILL $(pidof apt-get dpkg) $PPID $$')
+        before = self.shell('(apt-get update; ! apt-get install --no-install-recommends prometheus) >/dev/null 2>&1; '
+                            'dpkg --list')
+        for _ in range(2):
+            self.assertIn('first finish an earlier installation', self.install(succeeds=False))
+        self.assertEqual(self.shell('dpkg --list'), before)
 
     def test_what_the_user_installs_later_runs_and_stays_enabled(self):
         self.host.path('/etc/apt/apt.conf.d/fail').write_text('DPkg::Pre-Invoke {"false";};\n')

@@ -124,7 +124,8 @@ class LikeUbuntuTest(Case):
               f'Signed-By: {self.shared / key}.gpg\n')
 
     def script(self, name, *arguments):
-        return run(self.clone / 'deploy' / name, *arguments, env=self.environment, start_new_session=True)
+        return run('env', '--default-signal=INT', self.clone / 'deploy' / name, *arguments, env=self.environment,
+                   start_new_session=True)
 
     def assert_fetches(self):
         done = self.script('civetweb')
