@@ -30,6 +30,13 @@ TEST(ParserTest, NamesTheKeysAsCmapDoes) {
   EXPECT_EQ(parsed.lines.at("totem.interface.1.mcastport"), 5U);
 }
 
+TEST(ParserTest, KnowsTheLineOfEachKey) {
+  const Parsed parsed = parse("# mine\ntotem {\nversion: 2\n\ntoken: 3000\n}\n", Dialect::v3);
+  EXPECT_EQ(line_of(parsed, "totem.version"), 3U);
+  EXPECT_EQ(line_of(parsed, "totem.token"), 5U);
+  EXPECT_EQ(line_of(parsed, "totem.consensus"), 0U);
+}
+
 TEST(ParserTest, Corosync2ForgivesMore) {
   for (const std::string& line :
        {std::string{"words"}, "a: " + std::string(600, 'b'), std::string{"a b: c"}}) {
