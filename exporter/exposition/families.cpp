@@ -520,8 +520,11 @@ void momentary_families(const ClusterState& state, SteadyTime now, Duration lost
     add(sink, "corosync_exporter_silence_seconds", in_seconds(*silent));
   }
   add(sink, "corosync_exporter_time_seconds", seconds(self.clock));
-  add(sink, "corosync_exporter_call_in_flight_seconds",
-      self.call_in_flight ? in_seconds(*self.call_in_flight) : 0);
+  // After a pause of the exporter, the answer to that call may only be unread.
+  if (!self.call_in_flight || !is_silence_unconfirmed(state, now)) {
+    add(sink, "corosync_exporter_call_in_flight_seconds",
+        self.call_in_flight ? in_seconds(*self.call_in_flight) : 0);
+  }
   Family answers{"corosync_exporter_http_requests_total"};
   for (const auto& [code, count] : self.http_answers) {
     answers.add(number(count), {{"code", std::to_string(code)}});

@@ -74,7 +74,9 @@ inline constexpr auto connection_and_self_table = std::to_array<Description>({
     {.name = "corosync_exporter_silence_seconds",
      .lifetime = Lifetime::kept,
      .help = "Time since the last sign of life from corosync: a callback, an answer or a new "
-             "connection."},
+             "connection.",
+     .more = "Beyond `--corosync.stale-after`, it is absent until the exporter has confirmed that "
+             "its own pause is not the cause. `corosync_up` is 0 meanwhile."},
     {.name = "corosync_exporter_time_seconds",
      .lifetime = Lifetime::kept,
      .help = "System time of this node, on the same clock as the timestamps in these metrics.",
@@ -86,7 +88,8 @@ inline constexpr auto connection_and_self_table = std::to_array<Description>({
      .more = "The limit is 250 ms."},
     {.name = "corosync_exporter_call_in_flight_seconds",
      .lifetime = Lifetime::kept,
-     .help = "How long the current call has waited for corosync; 0 if there is none."},
+     .help = "How long the current call has waited for corosync; 0 if there is none.",
+     .more = "Absent for a call during a silence that is not confirmed yet."},
     {.name = "corosync_exporter_http_requests_total",
      .labels = "code",
      .lifetime = Lifetime::kept,

@@ -48,8 +48,15 @@ bool is_silent(const ClusterState& state, SteadyTime now) {
   return state.present && now - state.present->last_word > state.stale_after;
 }
 
+bool is_silence_unconfirmed(const ClusterState& state, SteadyTime now) {
+  return is_silent(state, now) && !state.present->silence_told;
+}
+
 std::optional<Duration> silence(const ClusterState& state, SteadyTime now) {
-  return state.present ? std::optional{passed(state.present->last_word, now)} : std::nullopt;
+  if (!state.present || is_silence_unconfirmed(state, now)) {
+    return std::nullopt;
+  }
+  return passed(state.present->last_word, now);
 }
 
 std::optional<Duration> age(const SourceStatus& source, SteadyTime now) {

@@ -180,7 +180,11 @@ struct Identity {
 // Whether the exporter is connected, but corosync has sent nothing for `stale_after`.
 [[nodiscard]] bool is_silent(const ClusterState& state, SteadyTime now);
 
-// Time since corosync last sent anything. Empty while not connected.
+// Whether corosync is silent, but the loop has not confirmed that yet (fall_silent). The exporter
+// itself may have been paused, so that it has asked nothing.
+[[nodiscard]] bool is_silence_unconfirmed(const ClusterState& state, SteadyTime now);
+
+// Time since corosync last sent anything. Empty while not connected, and while it is unconfirmed.
 [[nodiscard]] std::optional<Duration> silence(const ClusterState& state, SteadyTime now);
 
 // Time since the last successful reading. Empty before the first.

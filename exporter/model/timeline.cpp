@@ -256,8 +256,8 @@ void Timeline::follow_verdict(const std::vector<Change>& changes, SteadyTime now
 void Timeline::follow_silence(const ClusterState& after, SteadyTime now) {
   if (is_up(after, now)) {
     unknown_since_.reset();
-  } else if (!unknown_since_) {  // otherwise it continues, for example if the connection is lost
-                                 // after a silence
+  } else if (!unknown_since_ && !is_silence_unconfirmed(after, now)) {
+    // An earlier time stays, for example if the connection is lost after a silence.
     unknown_since_ = is_silent(after, now) ? silent_since(after) : now;
   }
 }

@@ -41,8 +41,7 @@ std::shared_ptr<const model::Snapshot> newest(const EndpointData& data) {
   constexpr std::chrono::milliseconds step{10};
   constexpr int steps = 100;
   auto snapshot = data.newest.read();
-  for (int i = 0; i < steps && is_silent(snapshot->state, current_moment().steady) &&
-                  !snapshot->state.present->silence_told;
+  for (int i = 0; i < steps && is_silence_unconfirmed(snapshot->state, current_moment().steady);
        ++i) {
     std::this_thread::sleep_for(step);
     snapshot = data.newest.read();
@@ -53,8 +52,8 @@ std::shared_ptr<const model::Snapshot> newest(const EndpointData& data) {
 web::Response metrics(const EndpointData& data, exposition::Renderer& renderer,
                       exposition::ProcessText* process, const web::Request& request) {
   // Takes the data first and the time afterwards, so that nothing on the page is newer than its
-  // time.
-  const auto snapshot = newest(data);
+  // time. It does not wait for the loop, because the metrics leave out an unconfirmed silence.
+  const auto snapshot = data.newest.read();
   // Keeps the whole snapshot alive.
   const std::shared_ptr<const model::ClusterState> state{snapshot, &snapshot->state};
   const auto waiting_since = data.waiting_since();

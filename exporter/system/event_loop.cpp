@@ -3,7 +3,10 @@
 
 #include <poll.h>
 #include <sys/eventfd.h>
+#include <sys/timerfd.h>
+#include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <new>
 #include <system_error>
@@ -19,12 +22,27 @@ void check_qb(int32_t result, const char* call) {
   }
 }
 
-int make_event() {
-  const int descriptor = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
-  if (descriptor < 0) {
-    throw std::system_error{errno, std::generic_category(), "eventfd"};
+int check_system(int result, const char* call) {
+  if (result < 0) {
+    throw std::system_error{errno, std::generic_category(), call};
   }
-  return descriptor;
+  return result;
+}
+
+int make_event() { return check_system(eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC), "eventfd"); }
+
+int make_timer() {
+  return check_system(timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK | TFD_CLOEXEC),
+                      "timerfd_create");
+}
+
+// A delay of zero stops the timer.
+void set_timer(const Descriptor& timer, std::chrono::nanoseconds delay) {
+  constexpr std::chrono::seconds second{1};
+  itimerspec setting{};
+  setting.it_value.tv_sec = delay / second;
+  setting.it_value.tv_nsec = (delay % second).count();
+  check_system(timerfd_settime(timer.get(), 0, &setting, nullptr), "timerfd_settime");
 }
 
 }  // namespace
@@ -111,6 +129,24 @@ void Timer::expired(void* timer) noexcept {
   self->handle_ = 0;  // libqb's handle is no longer valid
   self->loop_.call(self->handler_);
 }
+
+KernelTimer::KernelTimer(EventLoop& loop, EventLoop::Handler handler)
+    : loop_{loop}, timer_{make_timer()} {
+  loop_.on_readable(timer_.get(), [this, handler = std::move(handler)] {
+    // There is nothing to read if another handler has just restarted or cancelled the timer.
+    if (std::uint64_t expirations = 0; read(timer_.get(), &expirations, sizeof expirations) > 0) {
+      handler();
+    }
+  });
+}
+
+KernelTimer::~KernelTimer() { loop_.remove(timer_.get()); }
+
+void KernelTimer::start(std::chrono::nanoseconds delay) {
+  set_timer(timer_, std::max(delay, std::chrono::nanoseconds{1}));
+}
+
+void KernelTimer::cancel() { set_timer(timer_, {}); }
 
 Wakeup::Wakeup(EventLoop& loop, EventLoop::Handler handler) : loop_{loop}, event_{make_event()} {
   loop_.on_readable(event_.get(), [this, handler = std::move(handler)] {

@@ -79,6 +79,25 @@ class Timer {
   qb_loop_timer_handle handle_ = 0;
 };
 
+// A Timer that is also on time after SIGSTOP or `docker pause`, at the price of a descriptor. Both
+// interrupt epoll_wait, which libqb then repeats with its whole timeout.
+// Once this timer has woken the loop, the others that are due expire, too.
+class KernelTimer {
+ public:
+  KernelTimer(EventLoop& loop, EventLoop::Handler handler);
+  ~KernelTimer();
+  KernelTimer(const KernelTimer&) = delete;
+  KernelTimer& operator=(const KernelTimer&) = delete;
+
+  // Restarts the delay if the timer is already running.
+  void start(std::chrono::nanoseconds delay);
+  void cancel();
+
+ private:
+  EventLoop& loop_;
+  Descriptor timer_;
+};
+
 // Lets another thread call a handler on the loop's thread.
 class Wakeup {
  public:

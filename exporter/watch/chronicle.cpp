@@ -34,12 +34,13 @@ void Chronicle::take(Event event, Moment at) {
   for (const Change& symptom : symptoms) {  // they need not have to do with each other
     note({symptom}, at.steady);
   }
-  look_for_silence(at.steady);
 }
 
 void Chronicle::look_at_clocks(Moment now) {
   look_for_step(now);
-  look_for_silence(now.steady);
+  if (auto silence = fall_silent(state_, now.steady)) {
+    note({std::move(*silence)}, now.steady);
+  }
 }
 
 void Chronicle::publish() {
@@ -55,12 +56,6 @@ void Chronicle::publish() {
 void Chronicle::look_for_step(Moment now) {
   if (auto step = follow_clock(state_, now)) {
     note({std::move(*step)}, now.steady);
-  }
-}
-
-void Chronicle::look_for_silence(SteadyTime now) {
-  if (auto silence = fall_silent(state_, now)) {
-    note({std::move(*silence)}, now);
   }
 }
 

@@ -35,7 +35,7 @@ class Chronicle {
 
   void take(model::Event event, Moment at);
   // Notices what no event reports: that corosync has fallen silent, and that the system clock was
-  // set.
+  // set. Only this confirms a silence, so call it when corosync has had time to answer.
   void look_at_clocks(Moment now);
   void look_for_step(Moment now);  // only the latter
 
@@ -48,7 +48,6 @@ class Chronicle {
 
  private:
   void note(const std::vector<model::Change>& changes, SteadyTime now);
-  void look_for_silence(SteadyTime now);
 
   const Logger& log_;
   const Publish publish_;

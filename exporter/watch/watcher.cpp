@@ -304,7 +304,7 @@ void Watcher::wait_for_silence() {
   using std::chrono::milliseconds;
   const SteadyTime now = current_moment().steady;
   // The last word may be some time ago, if a call had to be cancelled since.
-  const Duration left = std::max<Duration>(timing_.stale_after - *silence(state(), now), {});
+  const Duration left = std::max<Duration>(silent_since(state()) - now, {});
   silence_due_ = now + left + milliseconds{1};
   is_silence_postponed_ = false;
   silence_.start(left + milliseconds{1});

@@ -99,8 +99,8 @@ class Watcher {
   std::unique_ptr<Subscription> subscription_;
 
   Timer retry_;
-  Timer poll_;
-  Timer reread_;  // for sources that are due before the next poll
+  KernelTimer poll_;  // so after a pause of the exporter, it asks corosync at once
+  Timer reread_;      // for sources that are due before the next poll
   Timer call_check_;
   Timer silence_;
   SteadyTime silence_due_;  // when `silence_` expires

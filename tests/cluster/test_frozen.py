@@ -9,7 +9,7 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lab
-from waiting import every, wait_until
+from waiting import READ_SECONDS, every, wait_until
 
 SHORT_SECONDS = 20
 LONG_SECONDS = 45
@@ -18,6 +18,8 @@ LONG_SECONDS = 45
 STALE_SECONDS = 15
 
 RECOVER_SECONDS = 5
+
+SILENCE = 'corosync_exporter_silence_seconds'
 
 # These need to know whether corosync runs, which nobody can tell while it hangs.
 UNKNOWN = {'corosync_down_seconds', 'corosync_quorum_overdue_seconds'}
@@ -84,6 +86,29 @@ class FrozenCorosyncTest(case.ClusterCase):
             witness.wait_for('corosync_members', 3)
             self.assert_history_is_as_logged(self.assert_agrees(witness), 1, positions[1])
 
+    def test_after_a_pause_of_the_exporter_only_a_frozen_corosync_is_silent(self):
+        healthy, frozen = self.start_connected_exporter(1), self.start_connected_exporter(3)
+        wait_until(lambda: 1 < frozen.page().value(SILENCE) < 2, READ_SECONDS, 'it is between two readings')
+        with frozen.suspended():
+            self.lab.freeze(3)
+            start = time.monotonic()
+            healthy.wait_for('corosync_members', 2)
+            healthy.fresh_page()  # no callback may be left to wake it
+            with healthy.suspended():
+                time.sleep(STALE_SECONDS + 1)
+            pages = []
+
+            def is_up():
+                pages.append(healthy.page())
+                return pages[-1].value('corosync_up')
+            wait_until(is_up, case.NOTICE_SECONDS, 'the healthy corosync is up')
+        self.assertEqual([seconds for page in pages for family in (SILENCE, 'corosync_exporter_call_in_flight_seconds')
+                          for seconds in page.series(family).values() if seconds > STALE_SECONDS], [])
+
+        least = time.monotonic() - start
+        self.assertGreater(wait_until(lambda: frozen.page().find(SILENCE), case.NOTICE_SECONDS, 'a silence'), least)
+        self.assertEqual(frozen.page().value('corosync_up'), 0)
+
     def _watch_while_frozen(self, before, start, until, stopped=()):
         """Scrapes the exporters of frozen nodes until `until` seconds after the freeze.
 
@@ -116,7 +141,7 @@ class FrozenCorosyncTest(case.ClusterCase):
     def _check_silence(self, exporter, start):
         """Checks the time without an answer. The last one came up to a poll interval before the freeze."""
         earliest = time.monotonic() - start
-        silence = exporter.page().value('corosync_exporter_silence_seconds')
+        silence = exporter.page().value(SILENCE)
         latest = time.monotonic() - start
         self.assertGreater(silence, earliest - 1)
         self.assertLess(silence, latest + case.POLL_SECONDS + 1 + self.stalls.seconds())

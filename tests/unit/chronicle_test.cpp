@@ -139,14 +139,29 @@ TEST_F(ChronicleTest, AStepOfTheClockIsNoticedByACheckAndByAnyEvent) {
   EXPECT_EQ(published_[0].state.clock, now_);
 }
 
-// For example, the error that the library returns if corosync does not run.
-TEST_F(ChronicleTest, SilenceIsAlsoNoticedByEventsWithoutAnAnswer) {
+TEST_F(ChronicleTest, AfterAPauseEventsWithoutAnAnswerConfirmNoSilence) {
   sync();
-  wait(16s);
+  wait(40s);
+  now_.system += 1h;  // a change that the timeline notes
+  take(ClientsSeen{});
   take(CallCancelled{.call = "cmap_get"});
+  EXPECT_EQ(silence(chronicle_.state(), now_.steady), std::nullopt);
+  take(Answered{.at = now_.steady});
+  wait(250ms);
+  chronicle_.look_at_clocks(now_);
   chronicle_.publish();
-  EXPECT_EQ(published_.back().timeline->entries().back()->told[0].change.kind,
-            ChangeKind::fell_silent);
+  EXPECT_EQ(silence(chronicle_.state(), now_.steady), 250ms);
+  EXPECT_EQ(log_lines(), 2U) << log_file_.text();
+  EXPECT_EQ(published_.back().timeline->unknown_since(), std::nullopt);
+}
+
+TEST_F(ChronicleTest, AHangThatBeginsDuringAPauseCountsFromTheLastAnswer) {
+  sync();
+  wait(40s);
+  EXPECT_EQ(silence(chronicle_.state(), now_.steady), std::nullopt);
+  wait(250ms);
+  chronicle_.look_at_clocks(now_);
+  EXPECT_EQ(silence(chronicle_.state(), now_.steady), 40250ms);
 }
 
 }  // namespace

@@ -136,18 +136,19 @@ TEST_F(EndpointsTest, MetricsAreAvailableWithoutCorosync) {
 }
 
 // The loop reads the answers of corosync a moment after the request.
-TEST_F(EndpointsTest, CorosyncIsUpAfterAPauseOfTheExporter) {
+TEST_F(EndpointsTest, ItIsReadyAfterAPauseOfTheExporter) {
   publish_silent();
   const std::jthread loop{[this] {
     std::this_thread::sleep_for(50ms);
     publish(three_quorate());
   }};
-  EXPECT_EQ(metrics().at("corosync_up"), 1);
+  EXPECT_EQ(get("/-/ready").status, 200);
 }
 
 TEST_F(EndpointsTest, ALoopThatHangsDoesNotHideThatCorosyncIsSilent) {
   publish_silent();
   EXPECT_EQ(metrics().at("corosync_up"), 0);
+  EXPECT_EQ(get("/-/ready").status, 503);
 }
 
 // How often this thread waits during `work`, for whatever. It is the least of some tries, because
@@ -182,6 +183,9 @@ TEST_F(EndpointsTest, NoAnswerWaitsWhileCorosyncRunsHangsOrIsDown) {
 
   waiting_since_ = current_moment().steady - 5s;
   expect_no_wait("a call hangs");
+
+  publish_silent();
+  EXPECT_EQ(waits_in([&] { (void)get("/metrics"); }), 0) << "the exporter was paused";
 
   ClusterState hanging = silent();
   ASSERT_TRUE(fall_silent(hanging, hanging.clock.steady));

@@ -66,6 +66,21 @@ TEST_F(EventLoopTest, RunsAgainAfterItWasStopped) {
   EXPECT_EQ(runs, 3);
 }
 
+TEST_F(EventLoopTest, AKernelTimerExpiresOnceUnlessItIsCancelledOrRestarted) {
+  int calls = 0;
+  KernelTimer timer{loop_, [&] { ++calls; }};
+  timer.start(0ms);
+  EXPECT_TRUE(run_until(loop_, [&] { return calls > 0; }));
+  run_once();
+  timer.start(0ms);
+  timer.cancel();
+  run_once();
+  timer.start(0ms);
+  timer.start(1h);
+  run_once();
+  EXPECT_EQ(calls, 1);
+}
+
 TEST_F(EventLoopTest, CallsTheHandlerWhileThereIsSomethingToRead) {
   int calls = 0;
   event_.set();

@@ -467,6 +467,25 @@ TEST(MomentaryFamiliesTest, ThereIsNoSilenceWithoutAConnection) {
   EXPECT_FALSE(page(story).family_set().contains("corosync_exporter_silence_seconds"));
 }
 
+TEST(MomentaryFamiliesTest, ALongSilenceAndItsCallAreUnknownUntilTheLoopHasConfirmedThem) {
+  Story story = three_quorate();
+  const SteadyTime heard = story.now().steady;
+  const auto after = [&](Duration pause) {
+    return page(story.state(), heard + pause, {.call_in_flight = pause - 1s});
+  };
+  EXPECT_EQ(after(15s).at("corosync_exporter_silence_seconds"), 15);
+  EXPECT_EQ(after(15s).at("corosync_exporter_call_in_flight_seconds"), 14);
+
+  EXPECT_EQ(after(40s).at("corosync_up"), 0);
+  EXPECT_FALSE(after(40s).has("corosync_exporter_silence_seconds"));
+  EXPECT_FALSE(after(40s).has("corosync_exporter_call_in_flight_seconds"));
+
+  story.wait(40s);
+  EXPECT_EQ(after(40s).at("corosync_up"), 0);
+  EXPECT_EQ(after(40s).at("corosync_exporter_silence_seconds"), 40);
+  EXPECT_EQ(after(40s).at("corosync_exporter_call_in_flight_seconds"), 39);
+}
+
 TEST(MomentaryFamiliesTest, ACallInFlightShowsHowLongItHasWaited) {
   EXPECT_EQ(page({}, beginning.steady).at("corosync_exporter_call_in_flight_seconds"), 0);
   EXPECT_EQ(page({}, beginning.steady, {.call_in_flight = 12500ms})

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <csignal>
 #include <functional>
 #include <ostream>
 #include <string>
@@ -667,7 +668,7 @@ TEST_F(HangTest, SilenceIsReportedOnce) {
   EXPECT_EQ(state_.connects, 1U);
 }
 
-// Until it is published, scrapes wait for it.
+// Until it is published, scrapes do not show it.
 TEST_F(HangTest, SilenceIsPublishedWithoutAPoll) {
   Timing timing = impatient();
   timing.poll_interval = never;
@@ -691,6 +692,36 @@ TEST_F(HangTest, APauseOfTheExporterItselfIsNotSilence) {
   pause.start(0ms);
   ASSERT_TRUE(run_until([&] { return is_over && is_up(state_, now()); }));
   EXPECT_EQ(log_lines(), 1U);  // connected
+}
+
+// A signal interrupts the loop's wait as a pause does. libqb then begins that wait anew, so under
+// these signals no timer of its own expires.
+TEST_F(HangTest, AHangIsConfirmedAlthoughTheWaitOfTheLoopIsInterrupted) {
+  Timing timing = quick();
+  timing.poll_interval = 250ms;
+  timing.stale_after = 500ms;
+  timing.call_check_interval = never;
+  start(timing);
+  run_until_settled();
+  fake_corosync::freeze();
+
+  const auto before = std::signal(SIGURG, [](int) {});
+  const auto deadline = now() + 20s;
+  Timer end{loop_, [&] { loop_.stop(); }};
+  end.start(2 * timing.stale_after);
+  {
+    const std::jthread interrupter{[&, loop = pthread_self()](const std::stop_token& stop) {
+      while (!stop.stop_requested() && now() < deadline) {
+        pthread_kill(loop, SIGURG);
+        std::this_thread::sleep_for(1ms);
+      }
+    }};
+    loop_.run();
+  }
+  std::signal(SIGURG, before);
+  EXPECT_LT(now(), deadline) << "the loop went on only when the signals had ended";
+  EXPECT_TRUE(run_until([&] { return silence(state_, now()) > timing.stale_after; }));
+  fake_corosync::thaw();
 }
 
 TEST_F(HangTest, ACorosyncThatDoesNotAnswerAtTheStartIsReportedOnce) {
