@@ -6,6 +6,7 @@ Usage: long_daemons.py SUITE [UNITTEST-ARGUMENT...]
 """
 
 import pathlib
+import re
 import signal
 import sys
 import tempfile
@@ -63,9 +64,15 @@ class DaemonsTest(unittest.TestCase):
         self.assertEqual(self.shell('find /var/lib -name "corosync-exporter*"'), '')
         self.assertEqual(self.install(), '')
 
+    def test_it_names_the_disabled_services_and_a_command_that_enables_one(self):
+        (names, command), = re.findall(r'stay disabled: (.*)\. .*: (systemctl .*)', self.install())
+        self.assertEqual(tuple(names.split()), DAEMONS)
+        self.shell(command.replace('NAME', 'prometheus'))
+        self.assertEqual([self.state(name) for name in DAEMONS], [['enabled', 'active'], ['disabled', 'inactive']])
+
     def test_after_ctrl_c(self):
         self.disturb('deb-systemd-invoke', CTRL_C)
-        self.install(succeeds=False)
+        self.assertIn('stay disabled', self.install(succeeds=False))
         self.assert_the_next_run_finishes()
 
     def test_after_apt_has_failed_at_its_end(self):
@@ -99,10 +106,10 @@ class DaemonsTest(unittest.TestCase):
 
     def test_what_the_user_installs_later_runs_and_stays_enabled(self):
         self.host.path('/etc/apt/apt.conf.d/fail').write_text('DPkg::Pre-Invoke {"false";};\n')
-        self.install(succeeds=False)
+        self.assertNotIn('stay disabled', self.install(succeeds=False))
         self.shell('rm /etc/apt/apt.conf.d/fail; apt-get install --no-install-recommends prometheus')
         self.shell('dpkg --unpack /srv/prometheus_*.deb')  # an upgrade that has not finished
-        self.install()
+        self.assertIn('stay disabled: prometheus-alertmanager. ', self.install())
         self.assertEqual([self.state(name) for name in DAEMONS], [['enabled', 'active'], ['disabled', 'inactive']])
 
     def test_a_removed_package_comes_back_disabled(self):

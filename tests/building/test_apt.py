@@ -19,6 +19,19 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 OLDEST_CMAKE = re.search(r'cmake_minimum_required\(VERSION ([\d.]+)', (ROOT / 'CMakeLists.txt').read_text())[1]
 SOURCES = ('civetweb', 'prometheus-cpp')
 
+# Runs the program of its name. While the file `busy` exists, it holds dpkg's lock meanwhile, as another program would.
+# That program ends after it has held up one `dpkg --configure`.
+RIVAL = '''#!/usr/bin/python3
+import fcntl, os, pathlib, subprocess, sys
+directory, name = pathlib.Path(os.environ['DPKG_ADMINDIR']), os.path.basename(sys.argv[0])
+if (directory / 'busy').exists():
+    lock = open(directory / 'lock-frontend', 'w')
+    fcntl.lockf(lock, fcntl.LOCK_EX)
+    if '--configure' in sys.argv:
+        (directory / 'busy').unlink()
+sys.exit(subprocess.call([f'/usr/bin/{name}', *sys.argv[1:]]))
+'''
+
 
 def run(*command, **keywords):
     return subprocess.run([*map(str, command)], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
@@ -117,6 +130,10 @@ class LikeUbuntuTest(Case):
               f'DPkg::Options {{"--root={self.root}"; "--log=/dev/null"; "--refuse-confold,confdef";}};\n')
         self.environment = {'APT_CONFIG': self.work / 'apt.conf', 'DPKG_ADMINDIR': self.status.parent,
                             'PATH': path_without(self.work / 'bin', 'cmake')}
+        self.mark = self.root / 'var/lib/corosync-exporter-packages.unfinished'
+        packages = self.clone / 'deploy/packages'
+        packages.write_text(packages.read_text().replace('=/var/lib/', f'={self.root}/var/lib/'))
+        self.ctrl_c = f"/bin/kill -INT -- -$(pgrep --oldest -f '{self.clone}/deploy/[p]ackages')"
 
     def name_the_repository(self, key='archive'):
         write(self.etc / 'sources.list.d' / 'ubuntu.sources',
@@ -184,12 +201,33 @@ class LikeUbuntuTest(Case):
         self.assertRegex(done.stdout, r'(?s)REMOVED:\s+procps.*apt would have to remove a package')
 
     def test_ctrl_c_stops_a_download_but_lets_an_installation_finish(self):
-        ctrl_c = f"/bin/kill -INT -- -$(pgrep --oldest -f '{self.clone}/deploy/[p]ackages')"
-        for hook, wanted in ((f'APT::Update::Pre-Invoke {{"{ctrl_c}; sleep infinity";}};', set()),
-                             (f'DPkg::Pre-Invoke {{"{ctrl_c}";}};', {'wget'})):
+        for hook, wanted in ((f'APT::Update::Pre-Invoke {{"{self.ctrl_c}; sleep infinity";}};', set()),
+                             (f'DPkg::Pre-Invoke {{"{self.ctrl_c}";}};', {'wget'})):
             write(self.etc / 'apt.conf.d/ctrl-c', hook)
             done, added = self.install('test', lacking={'wget'})
             self.assertEqual((done.returncode, added), (130, wanted), done.stdout)
+
+    def add_rival(self, program):
+        (self.work / 'bin' / program).unlink()
+        write(self.work / 'bin' / program, RIVAL, 0o755)
+        return self.status.with_name('busy')
+
+    def test_no_mark_stays_if_another_program_takes_the_lock_as_apt_ends(self):
+        busy = self.add_rival('apt-get')
+        for meanwhile, status in (('true', 0), (self.ctrl_c, 130)):
+            with self.subTest(status=status):
+                write(self.etc / 'apt.conf.d/rival', f'DPkg::Post-Invoke {{"cp {self.mark} {busy}; {meanwhile}";}};')
+                done, added = self.install('test', lacking={'wget'})
+                busy.unlink()
+                self.assertEqual((done.returncode, added, self.mark.exists()), (status, {'wget'}, False), done.stdout)
+
+    def test_it_waits_for_the_lock_to_finish_an_interrupted_installation(self):
+        busy = self.add_rival('dpkg')
+        for file in (busy, self.mark, self.status.parent / 'updates/0000'):
+            file.touch()
+        done, added = self.install('test', lacking={'wget'})
+        self.assertEqual((done.returncode, added), (0, {'wget'}), done.stdout)
+        self.assertEqual((busy.exists(), self.mark.exists()), (False, False))
 
     def test_an_old_cmake_of_apt_is_named_before_anything_is_installed(self):
         done, added = self.install('build', lacking={'cmake', 'cmark'})
