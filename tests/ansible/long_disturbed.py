@@ -90,6 +90,16 @@ class DisturbedTest(PlaybookCase):
         self.assert_finishes('monitor', corosync_prometheus_job='unread')
         self.wait_for_prometheus('status/config', 'unread')
 
+    def test_a_prometheus_that_does_not_start_at_boot_is_named_and_stays_so(self):
+        self.addCleanup(self.monitor.run, 'systemctl', 'enable', 'prometheus')
+        for command, state in (('enable', 'enabled'), ('disable', 'disabled'), ('enable --runtime', 'enabled-runtime')):
+            with self.subTest(state):
+                self.monitor.run('systemctl', *command.split(), 'prometheus')
+                done = self.run_playbook('--limit=monitor')
+                self.assertFalse(done.has_failed, done.output)
+                self.assertEqual('systemctl enable prometheus' in done.output, state != 'enabled', done.output)
+                self.assertEqual(self.monitor.property('UnitFileState', 'prometheus'), state)
+
     def test_an_edit_of_the_user_during_the_run_stays(self):
         done = self.run_playbook('--limit=monitor', corosync_prometheus_job='late',
                                  disturb=('Write the targets', f'echo "# grüße" >>{self.monitor.path(CONFIG)}'))

@@ -91,3 +91,18 @@
   ansible.builtin.debug:
     msg: "{{ [corosync_prometheus_config_file ~ ':'] + _corosync_prometheus_edit.notes }}"
   when: _corosync_prometheus_edit.notes | length > 0
+
+- name: Find out whether Prometheus starts at boot  # noqa: command-instead-of-module
+  ansible.builtin.command:
+    argv: [systemctl, is-enabled, "{{ corosync_prometheus_service }}"]
+  register: _corosync_prometheus_at_boot
+  failed_when: false
+  changed_when: false
+  check_mode: false
+
+- name: Say if it does not
+  ansible.builtin.debug:
+    msg: >-
+      Prometheus runs, but does not start at boot, so you get no alerts after the next reboot.
+      Unless Pacemaker or another program starts it, run: systemctl enable {{ corosync_prometheus_service | quote }}
+  when: _corosync_prometheus_at_boot.stdout in ['disabled', 'enabled-runtime']
