@@ -5,7 +5,9 @@ the playbook, and a loss of quorum. The tests build on each other.
 
 The nodes and the monitor are booted systems of SUITE. This machine has the clone.
 
-Usage: long_install.py SUITE [UNITTEST-ARGUMENT...]
+Usage: long_install.py SUITE [--after-trial] [UNITTEST-ARGUMENT...]
+
+  --after-trial   the monitor has the disabled services that deploy/quickstart --stack and tests/run install
 """
 
 import mailbox
@@ -52,6 +54,7 @@ def inline(text, start):
 
 class InstallTest(unittest.TestCase):
     suite = None
+    is_after_trial = False
 
     @classmethod
     def setUpClass(cls):
@@ -112,6 +115,10 @@ class InstallTest(unittest.TestCase):
     def firing(self):
         return [alert for alert in self.network.prometheus('alerts')['alerts'] if alert['state'] == 'firing']
 
+    def services(self):
+        return [[self.monitor.property(key, name) for key in ('UnitFileState', 'ActiveState')]
+                for name in ('prometheus', 'prometheus-alertmanager')]
+
     def health(self):
         return sorted((target['labels']['instance'], target['labels']['cluster'], target['health'])
                       for target in self.network.prometheus('targets')['activeTargets']
@@ -120,7 +127,13 @@ class InstallTest(unittest.TestCase):
     def test_1_by_hand_up_to_an_email_its_runbook_and_its_end(self):
         prometheus, build, install, configure, look, *_ = steps(README.partition('\n## One node by hand\n')[2])
         self.assertFalse(self.monitor.path('/etc/prometheus').exists())
-        self.monitor.run('bash', '-ec', block(prometheus, 'sh'))
+        if self.is_after_trial:
+            self.monitor.run(self.monitor.give(machine.ROOT / 'deploy/packages'), 'page', 'stack')
+            self.assertEqual(self.services(), [['disabled', 'inactive']] * 2)
+        else:
+            self.monitor.run('bash', '-ec', block(prometheus, 'sh'))
+        enable, = inline(prometheus, 'systemctl ')
+        self.monitor.run('bash', '-ec', enable)
         self.assert_succeeds(block(build, 'sh'))
 
         self.node.run('bash', '-ec', block(install, 'sh'))
@@ -138,6 +151,7 @@ class InstallTest(unittest.TestCase):
         wait_until(lambda: re.search(r'(?s)node1:10056/metrics((?!</tr>).)*>\s*up\s*<', self.open(targets)), 60,
                    f'{targets} shows the node as up')
         self.set_up_notifications()
+        self.assertEqual(self.services(), [['enabled', 'active']] * 2)
         self.node.run('bash', '-c', stop)
         alert, = wait_until(self.firing, 6 * 60, 'an alert fires', pause=2)
         self.assertEqual([alert['labels'][label] for label in ('alertname', 'severity', 'instance', 'cluster')],
@@ -229,5 +243,8 @@ if __name__ == '__main__':
         print(f'skipped: {reason}')
         sys.exit(77)
     InstallTest.suite = sys.argv.pop(1)
+    if '--after-trial' in sys.argv:
+        sys.argv.remove('--after-trial')
+        InstallTest.is_after_trial = True
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # also end the machines
     unittest.main()

@@ -1,11 +1,13 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """A reader finds each document from the README, and each one that a message or a comment names.
-The manual explains each note of may-stop, and its commands for apt are safe on a node."""
+The manual explains each note of may-stop, and its commands are safe on a machine that is in use."""
 
 import json
 import pathlib
 import re
+import subprocess
+import tempfile
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -54,6 +56,30 @@ class DocumentsTest(unittest.TestCase):
                  for each in command.finditer((ROOT / name).read_text())]
         self.assertIn('README.md', dict(found))
         self.assertEqual([f'{name}: {each[0]}' for name, each in found if not each[1]], [])
+
+
+class ReadableFilesTest(unittest.TestCase):
+    """Step 4 of the README up to its reload, with a strict umask. long_install.py runs all of it."""
+
+    def readable_after(self, ours, own):
+        commands, = re.findall(r'(?s)cd /etc/prometheus &&(.*?)&&\s+promtool', (ROOT / 'README.md').read_text())
+        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for name in (*ours, *own, 'corosync-runbook.html'):
+            file = work / name
+            file.parent.mkdir(0o700, exist_ok=True)
+            file.touch(0o600)
+            file.write_text((ROOT / 'deploy/prometheus' / name).read_text() if name in ours else 'groups: []\n')
+        subprocess.run(['bash', '-c', commands], cwd=work, umask=0o077, check=True)
+        return {str(path.relative_to(work)) for path in work.rglob('*') if path.stat().st_mode & 0o004}
+
+    def test_the_basic_alerts_and_the_runbook(self):
+        self.assertEqual(self.readable_after({'basic.rules.yml'}, own={'my.rules.yml'}),
+                         {'basic.rules.yml', 'consoles', 'consoles/corosync-runbook.html'})
+
+    def test_the_full_rules_but_no_file_of_the_user(self):
+        full = {'corosync.recording.rules.yml', 'corosync.alerts.rules.yml'}
+        self.assertEqual(self.readable_after(full, own={'basic.rules.yml', 'corosync.my.rules.yml', 'consoles/my'}),
+                         {*full, 'consoles/corosync-runbook.html'})
 
 
 if __name__ == '__main__':
