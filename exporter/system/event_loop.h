@@ -79,8 +79,8 @@ class Timer {
   qb_loop_timer_handle handle_ = 0;
 };
 
-// A Timer that is also on time after SIGSTOP or `docker pause`, at the price of a descriptor. Both
-// interrupt epoll_wait, which libqb then repeats with its whole timeout.
+// A Timer that is also on time after a pause of the process, at the price of a descriptor. SIGSTOP
+// interrupts epoll_wait, which libqb then repeats with its whole timeout.
 // Once this timer has woken the loop, the others that are due expire, too.
 class KernelTimer {
  public:
