@@ -402,6 +402,33 @@ groups:
             Unless fencing is under way, switch one part off before you repair the network.
           runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncsplitbrain"
 
+      # With two_node, a split costs no quorum. So only the counters show one that was short, or that no scrape saw.
+      # All targets with one node id must agree, or reboots in two clusters of one name would look like a split.
+      - alert: CorosyncSplitBriefly
+        expr: |
+          group by (job, cluster, checksum, kept_labels) (instance:corosync_target:info)
+          and on (job, cluster, checksum) sum by (job, cluster, checksum) (min by (job, cluster, checksum, node_id) (
+            instance:corosync_target:info
+            and on (job, instance) corosync_votequorum_flag{flag="two_node"} == 1
+            and on (job, instance) corosync_members == 2
+            and on (job, instance) (
+              # Each node has seen the other leave and return. VictoriaMetrics's increase() would count a first sample.
+              corosync_node_leaves_total > min_over_time(corosync_node_leaves_total[10m]) and corosync_node_member == 1
+              # Corosync has restarted on neither. A series with the target's former labels does not show that.
+              and ignoring (node_id, node, message) resets(corosync_totem_messages_received_total{message="token"}[15m]) == 0
+            )
+            or instance:corosync_target:info * 0
+          )) == 2
+        keep_firing_for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: The two nodes of a cluster were apart, and are together again.
+          description: >-
+            The two nodes of cluster {{ $labels.cluster }} were apart, and each may have run the services alone. They are together again.
+            Check that no service runs twice, and check the data.
+          runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncsplitbriefly"
+
   - name: corosync-exporter
     rules:
       # A node that was stopped on purpose looks the same, so this is only a warning. The second part speaks for

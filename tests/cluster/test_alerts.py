@@ -13,7 +13,7 @@ from alert_matrix import AlertCase
 
 SECONDS = 150
 
-SHORT = [faults.ALL_APART, faults.FROZEN, faults.QUORUM_LOST_BRIEFLY, faults.NOTHING]
+SHORT = [faults.ALL_APART, faults.FROZEN, faults.QUORUM_LOST_BRIEFLY, faults.SPLIT_BRIEFLY, faults.NOTHING]
 
 
 class AlertsTest(AlertCase):

@@ -34,6 +34,7 @@ AGAIN_SECONDS = 120
 OFF_SECONDS = 1020
 SWITCH_SECONDS = 150
 UPLINK_SECONDS = 90
+SPLIT_SECONDS = 20
 LOOK_SECONDS = 30  # before the next node: two scrapes show that all is well again
 FLAPS = 6
 DELAY_SECONDS = 0.02
@@ -322,6 +323,18 @@ def _fail_the_only_switch(cluster):
     cluster.heal_uplink()
 
 
+def _split_out_of_sight(cluster):
+    for node in cluster.lab.nodes:
+        cluster.unplug(node)
+    time.sleep(SPLIT_SECONDS)
+    # The scrapes return last, so that none sees the split by chance.
+    for node in cluster.lab.nodes:
+        cluster.lab.heal(node)
+    for node in cluster.lab.nodes:
+        cluster.exporters[node].wait_for('corosync_members', 2, CHANGE_SECONDS)
+        cluster.plug_in(node)
+
+
 def _fence_all_then_boot_1(cluster):
     begin = time.monotonic()
     _cut_all_off(cluster)
@@ -412,6 +425,10 @@ QUORUM_LOST_BRIEFLY = Fault(
     f'no quorum for about {OUTAGE_SECONDS} s', _lose_quorum_for_a_moment,
     warning('CorosyncQuorumLostBriefly', OUTAGE_SECONDS))
 
+SPLIT_BRIEFLY = Fault(
+    f'the switch of two nodes and of their scrapes is off for {SPLIT_SECONDS} s (two_node)', _split_out_of_sight,
+    warning('CorosyncSplitBriefly', SPLIT_SECONDS), nodes=2, conf={'quorum': {'two_node': 1}})
+
 ONE_OF_TWO_LINKS_CUT = Fault(
     'one of two links of a node is cut', _cut_link_1_of_3,
     warning('CorosyncLastLink', 60), quiet=warning('CorosyncLinkDown', 60), links=2)
@@ -477,6 +494,7 @@ ALL = [
     STUCK_SYNC,
     ENDLESS_SYNCS,
     QUORUM_LOST_BRIEFLY,
+    SPLIT_BRIEFLY,
     Fault('one machine loses power', _switch_off_3,
           warning('CorosyncMemberMissing', 180) | warning('CorosyncQuorumAtRisk', 120),
           quiet=warning('CorosyncExporterDown', 300)),

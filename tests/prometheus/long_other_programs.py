@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""The file for Grafana in Prometheus 3, from Debian 14; and the alerts' links in vmalert, from Debian 13."""
+"""The file for Grafana in Prometheus 3, from Debian 14; the alerts' links in vmalert, from Debian 13; and the warning
+for a healed split in both."""
 
 import os
 import pathlib
@@ -15,6 +16,8 @@ import bootstrap
 import rulers
 import test_grafana_rules as grafana
 import yaml
+
+CASES = grafana.ROOT / 'tests' / 'alerts'
 
 
 def fetch_promtool(work):
@@ -47,18 +50,31 @@ class Prometheus3Test(grafana.GrafanaRulesTest):
             self.configure(*options)
             self.promtool('check', 'rules', '--lint=all', '--lint-fatal', self.file)
 
+    def test_only_a_healed_split_gets_its_warning(self):
+        self.promtool('test', 'rules', CASES / 'split_test.yml')
+
 
 class VmalertTest(unittest.TestCase):
-    def test_a_link_gets_the_default_port_if_the_instance_has_none(self):
+    def assert_passes(self, name, group):
+        """Translates a file for promtool, whose alerts are all in this group."""
         rulers.install()
-        case = yaml.safe_load((grafana.ROOT / 'tests/alerts/basic_ports_test.yml').read_text())
-        case['rule_files'] = [str(grafana.RULES / 'basic.rules.yml')]
-        case['tests'][0]['alert_rule_test'][0]['groupname'] = 'corosync-basic'
+        cases = yaml.load((CASES / name).read_text(), yaml.BaseLoader)  # 0x20 is no number here
+        cases['rule_files'] = [str((CASES / file).resolve()) for file in cases['rule_files']]
+        for case in cases['tests']:
+            case['metricsql_expr_test'] = case.pop('promql_expr_test', [])
+            for check in case.get('alert_rule_test', []):
+                check['groupname'] = group
         with tempfile.NamedTemporaryFile('w', suffix='.yml') as file:
-            yaml.safe_dump(case, file)
+            yaml.safe_dump(cases, file)
             done = subprocess.run([rulers.PROGRAMS / 'vmalert-tool', 'unittest', '--files', file.name],
                                   stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
         self.assertEqual(done.returncode, 0, done.stdout)
+
+    def test_a_link_gets_the_default_port_if_the_instance_has_none(self):
+        self.assert_passes('basic_ports_test.yml', 'corosync-basic')
+
+    def test_only_a_healed_split_gets_its_warning(self):
+        self.assert_passes('split_test.yml', 'corosync-split-brain')
 
 
 if __name__ == '__main__':
