@@ -24,6 +24,8 @@ RUN apt-get update \
        libcfg7 libcmap4 libqb100 libquorum5 libssl3 libvotequorum8 libyaml-0-2 zlib1g \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt/* /var/cache/debconf/*-old /var/log/*
 COPY --from=build /src/build/release/exporter/corosync-exporter /usr/bin/
+# The program contains libraries whose licences demand these notices.
+COPY --from=build /src/build/release/package/copyright /usr/share/doc/prometheus-corosync-exporter/
 
 ARG REVISION=unknown
 ARG HOMEPAGE=""

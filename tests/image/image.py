@@ -77,6 +77,11 @@ def sizes():
                  for name in (IMAGE, BASE))
 
 
+def read(path):
+    """The text of a file in the image, as the image's user reads it."""
+    return _run('chroot', f'--userspec={config()["User"]}', _mounted(IMAGE), 'cat', path)
+
+
 def config():
     """The configuration in the image: user, entry point, health check and labels."""
     return json.loads(_buildah('inspect', '--type', 'image', IMAGE))['Docker']['config']

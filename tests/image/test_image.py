@@ -45,6 +45,11 @@ class ImageTest(clients.Clients, case.ClusterCase):
         print(f'{whole / 1e6:.1f} MB, including {base / 1e6:.1f} MB for the base image')
         self.assertLess(whole - base, ADDED_BYTES)
 
+    def test_the_image_has_the_licence_notices_of_the_package(self):
+        notices = (image.SOURCE / 'deploy/package/copyright').read_text().strip()
+        self.assertEqual(image.read('/usr/share/doc/prometheus-corosync-exporter/copyright'), notices)
+        self.assertIn('Apache License', image.read('/usr/share/common-licenses/Apache-2.0'))  # they refer to it
+
     def test_the_labels_have_the_name_and_the_revision(self):
         labels = image.config()['Labels']
         self.assertEqual(labels['org.opencontainers.image.title'], 'corosync-exporter')
