@@ -134,6 +134,10 @@ class WalkTest(case.ClusterCase):
         said = run(self.lab.command(node, 'env', f'PATH={self.home}:{os.environ["PATH"]}', SCRIPT, '--local',
                                     '--exporter', url, url)).stdout
         self.assertNotIn('may not come back', said)
+        if conf.transport != 'udp':
+            # No socket shows this line then, but it still moves the default ports of further links
+            # (get_interface_params in corosync's exec/totemconfig.c). So the note is right.
+            said = said.replace('nothing shows whether corosync runs with "totem.interface.0.broadcast: yes"', '')
         hides_cipher = configurations.IS_COROSYNC_2 and 'secauth' not in conf.totem
         if is_known and not self.admin.has_lost_lines and not hides_cipher:
             self.assertNotIn('nothing shows', said)
