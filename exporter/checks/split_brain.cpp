@@ -77,16 +77,18 @@ bool keeps_quorum(const Rules& rules, std::uint64_t before, std::uint64_t votes,
 bool can_split(const Rules& rules) {
   const std::uint64_t all = sum_of(rules.node_votes);
   const auto pairs = pair_sums(rules.node_votes);
-  const auto can_form = [&](std::uint64_t votes) {
-    return gains_quorum(rules, votes, device_votes_for(rules, votes));
-  };
+  // device_votes_for() looks at each node, which is too slow for the inner loop: a scrape waits.
+  Sums can_form;
+  for (std::uint64_t votes = 1; votes <= all; ++votes) {
+    can_form.set(votes, gains_quorum(rules, votes, device_votes_for(rules, votes)));
+  }
   for (std::uint64_t votes = 1; votes < all; ++votes) {
     const std::uint64_t rest = all - votes;
+    const std::uint64_t cast = device_votes_for(rules, votes);
     for (std::uint64_t before = votes; before <= all; ++before) {
-      if (pairs[votes].test(before - votes) && can_form(before) &&
-          ((gains_quorum(rules, rest, 0) &&
-            keeps_quorum(rules, before, votes, device_votes_for(rules, votes))) ||
-           (can_form(rest) && keeps_quorum(rules, before, votes, 0)))) {
+      if (pairs[votes].test(before - votes) && can_form.test(before) &&
+          ((gains_quorum(rules, rest, 0) && keeps_quorum(rules, before, votes, cast)) ||
+           (can_form.test(rest) && keeps_quorum(rules, before, votes, 0)))) {
         return true;
       }
     }
