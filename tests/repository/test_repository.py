@@ -108,7 +108,7 @@ class RepositoryTest(unittest.TestCase):
     def test_a_changed_index_is_refused(self):
         self.change('apt/dists/stable/InRelease', b'Label: c', b'Label: C')
         self.change('rpm/repodata/repomd.xml', b'<revision>', b'<revision>1')
-        self.assert_refused(Apt, 'BADSIG')
+        self.assert_refused(Apt, 'BADSIG|Message has been manipulated')  # gpgv; sqv from Debian 13 on
         self.assert_refused(Dnf, 'Bad GPG signature')
         self.assert_refused(Zypper, 'Signature verification failed')
 
