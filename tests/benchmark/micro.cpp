@@ -117,7 +117,7 @@ void families(benchmark::State& bench) {
   const Known all{.present = true, .votes = true, .configuration = true, .reachability = true};
   for (auto _ : bench) {
     present_families(View{snapshot->state, all},
-                     [](const auto& family) { benchmark::DoNotOptimize(family); });
+                     [](auto&& family) { benchmark::DoNotOptimize(family); });
   }
 }
 
