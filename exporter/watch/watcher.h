@@ -93,8 +93,8 @@ class Watcher {
   bool read_ = false;                    // everything, since `subscription_` began
   bool hang_told_ = false;               // logged: the call that connects is not answered
   bool busy_told_ = false;               // logged: corosync does not answer readings
-  SteadyTime polled_at_;                 // last
   bool probed_ = false;                  // since the last poll
+  SteadyTime polled_at_;                 // last
   std::optional<Duration> proof_pause_;  // until the next poll, while it seeks the first proof
   std::unique_ptr<Subscription> subscription_;
 
@@ -105,8 +105,8 @@ class Watcher {
   Timer silence_;
   SteadyTime silence_due_;  // when `silence_` expires
   bool is_silence_postponed_ = false;
-  std::optional<clients::ClientWatch> clients_;
   bool are_clients_due_ = false;  // since the last poll
+  std::optional<clients::ClientWatch> clients_;
   Wakeup file_changed_;
   std::optional<config::FileWatch> file_;
   Wakeup reported_;
