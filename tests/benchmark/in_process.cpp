@@ -229,6 +229,22 @@ void growth(std::uint32_t nodes, std::uint32_t links, int count) {
   say("event", event);
 }
 
+// The bytes of the heap that are in use once the event of `ring` is on the page. An event drops the
+// kept page and a request in progress adds its buffers, and either weighs more than a short run
+// leaks. So this renders the page first, and takes the lowest of several looks.
+std::size_t settled_heap(const Program& program, std::uint64_t ring) {
+  constexpr int looks = 5;
+  (void)program.published(ring);
+  std::this_thread::sleep_for(between_events);
+  (void)program.scrape();
+  std::size_t lowest = mallinfo2().uordblks;
+  for (int i = 1; i < looks; ++i) {
+    std::this_thread::sleep_for(between_events);
+    lowest = std::min(lowest, mallinfo2().uordblks);
+  }
+  return lowest;
+}
+
 // Runs an exporter that another program scrapes, with this rate of events. It first prints its
 // port. Then it prints the number of events and the size of the heap every second, until nobody
 // reads them. To test the test, each event leaks `leak` bytes.
@@ -262,7 +278,7 @@ void growth(std::uint32_t nodes, std::uint32_t links, int count) {
     if (BenchClock::now() - told >= 1s) {
       told = BenchClock::now();
       say("events", events + 1);
-      say("heap", static_cast<double>(mallinfo2().uordblks));
+      say("heap", static_cast<double>(settled_heap(program, ring)));
       if (std::fflush(stdout) != 0) {
         throw std::runtime_error{"nobody listens any more"};
       }
