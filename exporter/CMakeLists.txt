@@ -144,9 +144,11 @@ target_link_libraries(record PUBLIC model PRIVATE fmt::fmt-header-only nlohmann_
 add_library(checks STATIC
   checks/advice.cpp
   checks/apply.cpp
+  checks/caution.cpp
   checks/file_checks.cpp
   checks/node_checks.cpp
   checks/option_checks.cpp
+  checks/reload.cpp
   checks/review.cpp
   checks/split_brain.cpp
   checks/split_checks.cpp

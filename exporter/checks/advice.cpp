@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "checks/apply.h"
+#include "checks/reload.h"
 
 namespace corosync_exporter::checks {
 
@@ -75,6 +76,7 @@ Step set_tie_breaker() {
 Step set_tie_breaker_node() {
   return {"set auto_tie_breaker_node to lowest", [](QuorumSection& section) {
             section.has_invalid_tie_breaker_node = false;
+            section.lists_tie_breakers = false;
             section.tie_breakers = section.lowest_id;
           }};
 }
@@ -96,7 +98,7 @@ std::optional<Step> towards_quorum(const QuorumSection& before, const QuorumSect
       (all < all_votes(before) || waits_for_all(section) || section.expected_votes >= 2 * all)) {
     return steps::remove_expected_votes();
   }
-  // Both options keep the highest number on the disk. A device that is refused has not counted.
+  // Both options keep the highest number until a restart. A device that is refused has not counted.
   if (all < all_votes(before) &&
       (listed_votes(section) < listed_votes(before) || !refusal_at_start(before))) {
     if (section.expected_votes_tracking) {
@@ -143,38 +145,12 @@ bool needs_restart(const Facts& facts, const QuorumSection& changed) {
   }
   const QuorumSection& section = *facts.configured;
   const model::Votes& in_force = *facts.in_force;
-  // Unless it is configured, wait_for_all follows two_node.
-  const bool waits = section.wait_for_all ? in_force.wait_for_all : changed.two_node;
-  // Each reload turns the tie breaker on or off, as the votes allow.
-  const bool breaks_ties =
-      (in_force.auto_tie_breaker || (section.auto_tie_breaker && listed_votes(section) % 2 == 1)) &&
-      (waits || listed_votes(changed) % 2 == 0);
-  return (waits_for_all(changed) && !waits) || (breaks_ties && !starts_with_tie_breaker(changed)) ||
+  const Reloaded reloaded = options_after_reload(facts, changed);
+  return (waits_for_all(changed) && !reloaded.wait_for_all) ||
+         (reloaded.auto_tie_breaker && !starts_with_tie_breaker(changed)) ||
          (in_force.last_man_standing && !changed.last_man_standing) ||
          (in_force.allow_downscale && !changed.allow_downscale) ||
          (section.expected_votes_tracking && !changed.expected_votes_tracking);
-}
-
-std::uint64_t majority_of(const QuorumSection& section) {
-  return std::max<std::uint64_t>(section.expected_votes.value_or(0), all_votes(section)) / 2 + 1;
-}
-
-// The old and the new votes of each node in both lists. A node without an id goes by its position.
-std::vector<std::pair<std::uint32_t, std::uint32_t>> votes_of_staying_nodes(
-    const QuorumSection& before, const QuorumSection& after) {
-  const auto id_of = [](const QuorumSection& section, std::size_t position) {
-    return position < section.ids.size() ? section.ids[position] : std::nullopt;
-  };
-  std::vector<std::pair<std::uint32_t, std::uint32_t>> votes;
-  for (std::size_t i = 0; i < before.node_votes.size(); ++i) {
-    for (std::size_t j = 0; j < after.node_votes.size(); ++j) {
-      if (id_of(before, i) && id_of(after, j) ? id_of(before, i) == id_of(after, j) : i == j) {
-        votes.emplace_back(before.node_votes[i], after.node_votes[j]);
-        break;
-      }
-    }
-  }
-  return votes;
 }
 
 // What must be done together with a choice.
@@ -187,10 +163,12 @@ struct Precautions {
   bool operator==(const Precautions&) const = default;
 };
 
-Precautions precautions(const Facts& facts, const Step& choice, Goal goal) {
+// Also takes each step on `file`, which may differ from what corosync has loaded.
+Precautions precautions(const Facts& facts, const Step& choice, Goal goal, QuorumSection& file) {
   constexpr std::size_t most = 12;  // more than any file needs
   QuorumSection changed = *facts.configured;
   choice.change(changed);
+  choice.change(file);
   Precautions all{.needs_restart = choice.needs_restart};
   while (all.words.size() < most) {
     const auto for_the_goal = goal != nullptr ? goal(changed) : std::nullopt;
@@ -199,6 +177,7 @@ Precautions precautions(const Facts& facts, const Step& choice, Goal goal) {
       break;
     }
     step->change(changed);
+    step->change(file);
     all.words.push_back(step->words);
     all.needs_restart = all.needs_restart || step->needs_restart;
     all.is_for_the_goal = all.is_for_the_goal || for_the_goal;
@@ -254,28 +233,6 @@ std::vector<Step> remedies_for(model::Refusal refusal, const QuorumSection& sect
            [](QuorumSection& changed) { changed.lists_this_node = true; }}};
 }
 
-bool reload_costs_quorum(const Facts& facts, const QuorumSection& changed) {
-  if (facts.configured == nullptr || facts.in_force == nullptr) {
-    return false;
-  }
-  std::uint64_t before = facts.view.device_cast().value_or(0);
-  std::uint64_t fewest = std::min(before, all_votes(changed) - listed_votes(changed));
-  std::vector<std::uint32_t> rises;
-  for (const auto& [old_votes, new_votes] : votes_of_staying_nodes(*facts.configured, changed)) {
-    before += old_votes;
-    fewest += std::min(old_votes, new_votes);
-    rises.push_back(new_votes - std::min(old_votes, new_votes));
-  }
-  if (rises.empty() || (starts_with_two_node(changed) && facts.in_force->two_node)) {
-    return false;
-  }
-  fewest += std::ranges::min(rises);  // each node knows its own new votes at once
-  const auto old_majority =
-      std::max<std::uint64_t>(facts.in_force->required, majority_of(*facts.configured));
-  const std::uint64_t required = std::max(old_majority, majority_of(changed));
-  return fewest < required && (fewest < before || required > old_majority);
-}
-
 // The conditions of qdevice_net_algo_ffsplit_init in corosync-qdevice.
 std::optional<Step> towards_a_working_device(const QuorumSection& section) {
   if (!section.has_device || !section.is_ffsplit) {
@@ -306,14 +263,18 @@ std::optional<Step> towards_no_disabled_option(const QuorumSection& section) {
 
 Advice advice_on(const Facts& facts, const std::vector<Step>& choices, Goal goal) {
   std::vector<std::string> best;
+  std::vector<QuorumSection> files;
   Precautions fewest;
   for (const Step& choice : choices) {
-    auto more = precautions(facts, choice, goal);
+    QuorumSection file = *next_section(facts);
+    auto more = precautions(facts, choice, goal, file);
     if (best.empty() || more.effort() < fewest.effort()) {
       best = {choice.words};
+      files = {std::move(file)};
       fewest = std::move(more);
     } else if (more == fewest) {
       best.push_back(choice.words);
+      files.push_back(std::move(file));
     }
   }
   std::string change = sentence_of(best);
@@ -325,7 +286,9 @@ Advice advice_on(const Facts& facts, const std::vector<Step>& choices, Goal goal
       std::ranges::count(best, steps::remove_device().words) > 0) {
     change += fmt::format(" {}", caution_for_a_device);
   }
-  return {.change = change, .apply = fewest.needs_restart ? apply_by_restart(facts) : ""};
+  return {.change = change,
+          .apply = fewest.needs_restart ? apply_by_restart(facts) : Apply{},
+          .files = std::move(files)};
 }
 
 }  // namespace corosync_exporter::checks

@@ -44,10 +44,6 @@ namespace steps {
 
 [[nodiscard]] std::vector<Step> remedies_for(model::Refusal refusal, const QuorumSection& section);
 
-// After a reload, a node learns the new votes of the others one by one, and meanwhile requires the
-// old or the new majority. Whether it may then have too few, although all nodes are members.
-[[nodiscard]] bool reload_costs_quorum(const Facts& facts, const QuorumSection& changed);
-
 // Gives the next step that a section needs, or none once the goal is reached.
 using Goal = std::optional<Step> (*)(const QuorumSection&);
 

@@ -37,12 +37,12 @@ std::string test_and_restart(const Facts& facts, std::string_view what) {
       test_command(facts.view.next_start()), what);
 }
 
-std::string reload_and(const Facts& facts, std::string_view more) {
+Apply reload_and(const Facts& facts, std::string_view more) {
   if (file_changes_device(facts)) {
-    return std::string{caution_for_a_device};
+    return {std::string{caution_for_a_device}};
   }
-  return fmt::format("{}, and reload it with corosync-cfgtool -R. {}{}", share_the_file, more,
-                     restart_if_it_stays(facts));
+  return {fmt::format("{}, and reload it with corosync-cfgtool -R. {}{}", share_the_file, more,
+                      restart_if_it_stays(facts).words)};
 }
 
 }  // namespace
@@ -52,30 +52,34 @@ bool file_changes_device(const Facts& facts) {
          facts.on_disk->has_device != facts.configured->has_device;
 }
 
-std::string restart_this_node(const Facts& facts) {
-  return test_and_restart(facts, "corosync on this node");
+Apply restart_this_node(const Facts& facts) {
+  return {test_and_restart(facts, "corosync on this node")};
 }
 
-std::string restart_the_cluster(const Facts& facts) {
-  return test_and_restart(facts, "the whole cluster; see \"Restarts\" in the runbook");
+Apply restart_the_cluster(const Facts& facts) {
+  return {.words = test_and_restart(facts, "the whole cluster; see \"Restarts\" in the runbook"),
+          .restarts_cluster = true};
 }
 
-std::string restart_if_it_stays(const Facts& facts) {
-  return "Go on only if this finding stays. " + restart_the_cluster(facts);
+Apply restart_if_it_stays(const Facts& facts) {
+  return {"Go on only if this finding stays. " + restart_the_cluster(facts).words};
 }
 
-std::string apply_by_reload(const Facts& facts) { return reload_and(facts, ""); }
+Apply apply_by_reload(const Facts& facts) { return reload_and(facts, ""); }
 
-std::string apply_new_token(const Facts& facts) {
+Apply apply_new_token(const Facts& facts) {
   return reload_and(facts, "Then reload once more, or the links may keep their old timeouts. ");
 }
 
-std::string apply_by_restart(const Facts& facts) {
-  const std::string steps = fmt::format("That needs more than a reload. {}. {}", share_the_file,
-                                        restart_the_cluster(facts));
-  return file_changes_device(facts) ? fmt::format("{} {}", caution_for_a_device, steps) : steps;
+Apply apply_by_restart(const Facts& facts) {
+  Apply apply = restart_the_cluster(facts);
+  apply.words = fmt::format("That needs more than a reload. {}. {}", share_the_file, apply.words);
+  if (file_changes_device(facts)) {
+    apply.words = fmt::format("{} {}", caution_for_a_device, apply.words);
+  }
+  return apply;
 }
 
-std::string apply_on_proxmox() { return "For the steps, see \"Changes\" in the runbook."; }
+Apply apply_on_proxmox() { return {"For the steps, see \"Changes\" in the runbook."}; }
 
 }  // namespace corosync_exporter::checks

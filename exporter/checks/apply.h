@@ -18,24 +18,24 @@ namespace corosync_exporter::checks {
 // watchdog at the reload, if the device's sync_timeout is longer than the watchdog's timeout
 // (sbd-cluster.c).
 inline constexpr std::string_view caution_for_a_device =
-    "With diskless sbd, add or remove a device only in a downtime, or all nodes may reset; first "
-    "see \"Devices\" in the runbook.";
+    "With diskless sbd, add or remove a device only in a downtime, or all nodes may reset; in any "
+    "case, first see \"Devices\" in the runbook.";
 
 // Whether the file adds or removes a quorum device. We cannot see sbd, so nobody is told to reload
 // then.
 [[nodiscard]] bool file_changes_device(const Facts& facts);
 
-[[nodiscard]] std::string restart_this_node(const Facts& facts);
-[[nodiscard]] std::string restart_the_cluster(const Facts& facts);
-[[nodiscard]] std::string restart_if_it_stays(const Facts& facts);
+[[nodiscard]] Apply restart_this_node(const Facts& facts);
+[[nodiscard]] Apply restart_the_cluster(const Facts& facts);
+[[nodiscard]] Apply restart_if_it_stays(const Facts& facts);
 
 // These are for a changed file. The first is for each change that a reload may apply.
-[[nodiscard]] std::string apply_by_reload(const Facts& facts);
+[[nodiscard]] Apply apply_by_reload(const Facts& facts);
 // Up to corosync 3.1.10, knet's timers follow a new token timeout one reload late. With those of a
 // longer one, the failure of one link of several loses the token.
-[[nodiscard]] std::string apply_new_token(const Facts& facts);
-[[nodiscard]] std::string apply_by_restart(const Facts& facts);
+[[nodiscard]] Apply apply_new_token(const Facts& facts);
+[[nodiscard]] Apply apply_by_restart(const Facts& facts);
 // Proxmox VE copies the file and reloads it by itself.
-[[nodiscard]] std::string apply_on_proxmox();
+[[nodiscard]] Apply apply_on_proxmox();
 
 }  // namespace corosync_exporter::checks

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // One check of the configuration: what it gets, what it returns, and how it is documented.
 //
-// A check is a pure function. It judges the configuration and not the moment, so its result does
-// not change when nodes leave or join. If a fact that it needs is unknown, it finds nothing.
+// A check is a pure function. It judges the configuration and not the moment, so what it finds does
+// not change when nodes leave or join; only its advice may. If a fact that it needs is unknown, it
+// finds nothing.
 #pragma once
 
 #include <chrono>
@@ -11,6 +12,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "checks/split_brain.h"
 #include "model/facts.h"
@@ -35,9 +37,21 @@ struct Facts {
   std::optional<std::chrono::milliseconds> watchdog_timeout{};
 };
 
+// What the next reload or start reads, as far as it is known.
+[[nodiscard]] inline const QuorumSection* next_section(const Facts& facts) {
+  return facts.on_disk != nullptr ? facts.on_disk : facts.configured;
+}
+
+// How to put a change into force; see apply.h.
+struct Apply {
+  std::string words{};
+  bool restarts_cluster = false;  // in any case, not only if a reload is not enough
+};
+
 struct Advice {
   std::string change{};  // what to change; it names no reload and no restart
-  std::string apply{};   // how to put that into force; see apply.h
+  Apply apply{};
+  std::vector<QuorumSection> files{};  // after each choice in `change`, if it alters that section
 };
 
 // The texts are whole sentences, with this cluster's own numbers.
@@ -47,7 +61,9 @@ struct Problem {
   bool prevents_start = false;  // a node that restarts may not come back
 };
 
-// The texts are Markdown, for docs/checks.md.
+// The texts are Markdown, for docs/checks.md. If the right change depends on other options,
+// `remedy` states only the aim: the tests follow the finding's advice, and nothing checks a second
+// recipe.
 struct Check {
   std::string_view name;  // stable: users write it into alerts and flags
   Severity severity{};

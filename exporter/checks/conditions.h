@@ -29,6 +29,7 @@ namespace corosync_exporter::checks {
 [[nodiscard]] std::optional<Problem> loopback_address(const Facts& facts);
 
 // vote_checks.cpp: what the votes can tolerate
+[[nodiscard]] std::optional<Problem> expected_votes_too_high(const Facts& facts);
 [[nodiscard]] std::optional<Problem> no_fault_tolerance(const Facts& facts);
 [[nodiscard]] std::optional<Problem> even_votes(const Facts& facts);
 

@@ -7,6 +7,7 @@
 #include "checks/advice.h"
 #include "checks/apply.h"
 #include "checks/conditions.h"
+#include "checks/reload.h"
 
 namespace corosync_exporter::checks {
 namespace {
@@ -28,7 +29,7 @@ Advice advice_on_error(const model::NextStart& next) {
               : "Correct the file."};
 }
 
-std::string how_to_apply(const Facts& facts, const model::NextStart& next) {
+Apply how_to_apply(const Facts& facts, const model::NextStart& next) {
   if (std::ranges::any_of(next.changes, &model::SettingChange::needs_restart) ||
       (facts.on_disk != nullptr && reload_costs_quorum(facts, *facts.on_disk))) {
     return apply_by_restart(facts);
@@ -40,19 +41,28 @@ std::string how_to_apply(const Facts& facts, const model::NextStart& next) {
 }
 
 // A change that corosync has loaded is undone only with another reload.
+std::string how_to_undo(const Facts& facts) {
+  if (const auto members = quorate_members(facts);
+      members && effect_of_reload(facts, *members, *facts.configured) != Effect::keeps) {
+    return "Undo the change on all nodes without a reload";
+  }
+  // A reload reaches all nodes, and the others may still have the changed file.
+  return file_changes_device(facts) ? "Undo the change on all nodes" : "Undo the change and reload";
+}
+
 Advice advice_on_changes(const Facts& facts, const model::NextStart& next) {
   if (!next.unresolved.empty()) {
     return advice_on_name(next);
   }
-  // A reload reaches all nodes, and the others may still have the changed file.
-  const std::string undo =
-      file_changes_device(facts) ? "Undo the change on all nodes" : "Undo the change and reload";
-  return {.apply = undo + ", or apply it. " + how_to_apply(facts, next)};
+  Apply apply = how_to_apply(facts, next);
+  apply.words = how_to_undo(facts) + ", or apply it. " + apply.words;
+  return {.apply = apply};
 }
 
 Problem no_start(std::string message, const Advice& advice) {
   return {.message = std::move(message),
-          .advice = {advice.change + " Until then, keep corosync running."},
+          .advice = {.change = advice.change + " Until then, keep corosync running.",
+                     .files = advice.files},
           .prevents_start = true};
 }
 
@@ -70,7 +80,7 @@ std::optional<Problem> will_not_start(const Facts& facts) {
     return std::nullopt;
   }
   Facts judged = facts;
-  judged.configured = facts.on_disk != nullptr ? facts.on_disk : facts.configured;
+  judged.configured = next_section(facts);
   return no_start(fmt::format("Corosync will not start again, because {}.", reason_of(*refusal)),
                   advice_on(judged, remedies_for(*refusal, *judged.configured)));
 }

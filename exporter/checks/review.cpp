@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "checks/caution.h"
+
 namespace corosync_exporter::checks {
 namespace {
 
@@ -35,13 +37,16 @@ std::size_t nodes_without_a_list(const model::View& view,
 }
 
 // While another problem may keep a node from starting, nothing must be reloaded or restarted.
-std::string words_of(const Advice& advice, bool must_wait) {
-  if (advice.apply.empty()) {
-    return advice.change;
+std::string words_of(const Facts& facts, Advice advice, bool must_wait) {
+  if (must_wait && !advice.apply.words.empty()) {
+    advice.apply = {"First correct what keeps a node from starting."};
   }
-  const std::string apply =
-      must_wait ? "First correct what keeps a node from starting." : advice.apply;
-  return advice.change.empty() ? apply : advice.change + " " + apply;
+  std::string words;
+  for (const std::string& part :
+       {caution_about(facts, advice), advice.change, advice.apply.words}) {
+    words += (words.empty() || part.empty() ? "" : " ") + part;
+  }
+  return words;
 }
 
 // A check that is ignored still holds back the advice of the others.
@@ -61,7 +66,7 @@ std::vector<Finding> findings_of(const Facts& facts, const Policy& policy) {
       findings.push_back({.check = check->name,
                           .severity = check->severity,
                           .message = std::move(problem.message),
-                          .advice = words_of(problem.advice, must_wait)});
+                          .advice = words_of(facts, std::move(problem.advice), must_wait)});
     }
   }
   return findings;
@@ -106,8 +111,10 @@ std::optional<Review> review_of(const model::View& view, const Policy& policy) {
                                             : std::nullopt,
       .nodes = has_node_list ? options->node_votes.size() : nodes_without_a_list(view, options),
       .watchdog_timeout = policy.watchdog_timeout};
-  Review review{
-      .findings = findings_of(facts, policy), .is_complete = options.has_value(), .policy = policy};
+  Review review{.findings = findings_of(facts, policy),
+                .caution = caution_about(facts),
+                .is_complete = options.has_value(),
+                .policy = policy};
   if (file != nullptr) {
     review.file = file->file;
     review.not_compared = file->not_compared;

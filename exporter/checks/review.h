@@ -20,11 +20,12 @@ struct Finding {
   std::string_view check{};
   Severity severity{};
   std::string message{};
-  std::string advice{};
+  std::string advice{};  // if it would cost the quorum now, it begins by saying so; see caution.h
 };
 
 struct Review {
   std::vector<Finding> findings{};  // in the order of the table, so warnings come first
+  std::string caution{};            // about a reload of the file as it is
   bool is_complete = true;          // false if most facts are unknown after a rejected reload
   Policy policy{};
   std::string file{};          // corosync.conf; empty if it is unknown

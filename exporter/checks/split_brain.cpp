@@ -37,15 +37,6 @@ bool can_separate(NodeVotes node_votes, std::size_t inside, std::size_t outside,
   return inside != outside && own <= votes && can_add_up_to(node_votes, votes - own);
 }
 
-// The votes that the device adds to a part if it chooses that one. corosync-qdevice runs ffsplit
-// only with one vote for itself and each node, and chooses no part with less than half of them.
-std::uint64_t device_votes_for(const Rules& rules, std::uint64_t votes) {
-  const bool is_chosen =
-      !rules.is_ffsplit || (rules.device_votes == 1 && 2 * votes >= rules.node_votes.size() &&
-                            has_one_vote_each(rules.node_votes));
-  return is_chosen && votes > 0 ? rules.device_votes : 0;
-}
-
 // The nodes expect at least their own votes and those of the device, cast or not.
 bool gains_quorum(const Rules& rules, std::uint64_t votes, std::uint64_t cast) {
   const std::uint64_t expected = std::max(rules.expected, votes + rules.device_votes);
@@ -189,6 +180,27 @@ std::uint64_t all_votes(const QuorumSection& section) {
 
 std::uint64_t votes_to_gain_quorum(const Rules& rules) {
   return rules.wait_for_all ? rules.expected : rules.expected / 2 + 1;
+}
+
+// corosync-qdevice runs ffsplit only with one vote for itself and each node, and chooses no part
+// with less than half of them.
+std::uint64_t device_votes_for(const Rules& rules, std::uint64_t votes) {
+  const bool is_chosen =
+      !rules.is_ffsplit || (rules.device_votes == 1 && 2 * votes >= rules.node_votes.size() &&
+                            has_one_vote_each(rules.node_votes));
+  return is_chosen && votes > 0 ? rules.device_votes : 0;
+}
+
+// The lowest and the highest node break a tie only after the cluster has had quorum.
+bool gain_quorum_at_start(const QuorumSection& section, const Starters& starters) {
+  const Rules rules = rules_after_start(section).value();
+  const std::uint64_t votes = starters.votes;
+  const bool needs_one = rules.two_node && starters.nodes <= 2 && votes > 0;
+  const bool wins_tie = starts_with_tie_breaker(section) && section.lists_tie_breakers &&
+                        starters.have_tie_breaker && votes == rules.expected / 2;
+  return gains_quorum(rules, votes,
+                      starters.have_device_vote ? device_votes_for(rules, votes) : 0) ||
+         (!rules.wait_for_all && (needs_one || wins_tie));
 }
 
 bool has_one_vote_each(const std::vector<std::uint32_t>& node_votes) {

@@ -51,6 +51,19 @@ struct Rules {
 // The fewest votes with which nodes gain quorum after a start, without the vote of a device.
 [[nodiscard]] std::uint64_t votes_to_gain_quorum(const Rules& rules);
 
+// The votes that the device adds to a part with these votes, if it chooses that one.
+[[nodiscard]] std::uint64_t device_votes_for(const Rules& rules, std::uint64_t votes);
+
+// Nodes that start, and find each other.
+struct Starters {
+  std::size_t nodes = 0;
+  std::uint64_t votes = 0;
+  bool have_device_vote = false;
+  bool have_tie_breaker = false;  // one of `tie_breakers`
+};
+// REQUIRES: corosync starts.
+[[nodiscard]] bool gain_quorum_at_start(const QuorumSection& section, const Starters& starters);
+
 [[nodiscard]] bool has_one_vote_each(const std::vector<std::uint32_t>& node_votes);
 
 // Whether some of the nodes together have exactly `votes`. REQUIRES: at most most_required_votes.

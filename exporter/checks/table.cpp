@@ -19,9 +19,10 @@ constexpr auto table = std::to_array<Check>({
          "quorum device beside `two_node`, `last_man_standing`, `auto_tie_breaker` or "
          "`allow_downscale`. A quorum device also needs its own `votes` if you set "
          "`expected_votes`, or if a node has several votes. A reload only logs such a conflict.",
-     .remedy = "Correct the file or the name, and keep corosync running until then. Meanwhile no "
-               "finding advises a reload or a restart. If the exporter cannot read the file, it "
-               "sees the correction only after a reload.",
+     .remedy =
+         "[Correct the file](runbook.md#changes) or the name as the finding advises, and keep "
+         "corosync running until then. Meanwhile no finding advises a reload or a restart. If the "
+         "exporter cannot read the file, it sees the correction only after a reload.",
      .source = "corosync's `exec/coroparse.c`, `logconfig.c`, `totemconfig.c` and `votequorum.c`"},
     {.name = "restart_changes",
      .severity = Severity::warning,
@@ -29,10 +30,7 @@ constexpr auto table = std::to_array<Check>({
      .finds = "After a restart, this node would run with other settings than it does now, and "
               "perhaps stay alone. [The file differs from the running "
               "configuration](corosync-conf.md), or a name in it has another address now.",
-     .remedy = "Undo the change and reload, or [apply "
-               "it](may-stop.md#a-restart-that-applies-a-setting) as the finding says. "
-               "If it adds or removes a quorum device, [read about devices](runbook.md#devices) "
-               "before any reload.",
+     .remedy = "Undo or [apply the change](runbook.md#changes) as the finding advises.",
      .source = "`remove_ro_entries` in corosync's `exec/cfg.c`"},
     {.name = "node_listed_twice",
      .severity = Severity::warning,
@@ -41,11 +39,9 @@ constexpr auto table = std::to_array<Check>({
               "accepts that. But if an id occurs twice, corosync no longer starts on any node. If "
               "a name or an address occurs twice, that node may start as the other entry, and then "
               "cannot join the others.",
-     .remedy =
-         "First correct or remove the wrong entry on all nodes, before any node restarts. If a "
-         "name or an address occurred twice, then reload. If an id occurred twice, do not reload, "
-         "because that may cut the node off. If a finding stays, [test the file and restart the "
-         "whole cluster](runbook.md#restarts).",
+     .remedy = "[Correct or remove the wrong entry](runbook.md#changes) as the finding advises, "
+               "before any node restarts. If an id occurred twice, do not reload, because that may "
+               "cut the node off.",
      .source = "`find_local_node` and `check_for_duplicate_nodeids` in corosync's "
                "`exec/totemconfig.c`"},
     {.name = "loopback_address",
@@ -55,8 +51,9 @@ constexpr auto table = std::to_array<Check>({
               "case is a host name in the list: Debian's installer gives the machine's own name "
               "127.0.1.1 in `/etc/hosts`. Only the exporter on that machine can see this, and with "
               "`udpu` corosync may not answer it at all.",
-     .remedy = "Write the real address into `/etc/hosts` or into the node list. Then [test the "
-               "file and restart corosync](runbook.md#restarts).",
+     .remedy =
+         "Write the real address into `/etc/hosts` or [into the node list](runbook.md#changes). "
+         "Then [test the file and restart corosync](runbook.md#restarts).",
      .source = "corosync.conf(5)"},
     {.name = "expected_votes_too_low",
      .severity = Severity::warning,
@@ -65,8 +62,18 @@ constexpr auto table = std::to_array<Check>({
          "`expected_votes` is so far below the votes of the node list that two parts of the "
          "cluster can both have quorum. While all nodes are present, corosync expects all their "
          "votes. But a node that restarts while it is cut off expects only the configured ones.",
-     .remedy = "Remove `expected_votes`. Corosync then counts the votes of the node list.",
+     .remedy = "[Change the file](runbook.md#changes) as the finding advises, so that corosync "
+               "expects all votes.",
      .source = "votequorum(5); `recalculate_quorum` in corosync's `exec/votequorum.c`"},
+    {.name = "expected_votes_too_high",
+     .severity = Severity::warning,
+     .find = expected_votes_too_high,
+     .finds = "`expected_votes` is so high that all listed nodes and the quorum device together "
+              "cannot gain quorum after a start. That happens if you remove nodes, and leave the "
+              "line. The cluster may work until corosync has restarted on all nodes.",
+     .remedy = "[Change the file](runbook.md#changes) as the finding advises, so that corosync "
+               "expects only votes that exist. Until then, restart no node.",
+     .source = "`are_we_quorate` in corosync's `exec/votequorum.c`"},
     {.name = "option_disabled",
      .severity = Severity::warning,
      .find = option_disabled,
@@ -76,9 +83,8 @@ constexpr auto table = std::to_array<Check>({
          "off if `auto_tie_breaker_node` is invalid, or if the number of votes is odd and "
          "`wait_for_all` is off. An option that you have removed from the file stays in force "
          "until corosync restarts, so it may still block `two_node` or a quorum device.",
-     .remedy = "Remove the option, or add what it needs. Only `two_node` and the votes change with "
-               "a reload. For the other options, [test the file and restart the whole "
-               "cluster](runbook.md#restarts).",
+     .remedy = "[Change the file](runbook.md#changes) as the finding advises, so that each "
+               "configured option is in force.",
      .source = "`votequorum_readconfig` in corosync's `exec/votequorum.c`"},
     {.name = "slower_than_watchdog",
      .severity = Severity::warning,
@@ -102,9 +108,8 @@ constexpr auto table = std::to_array<Check>({
               "`token`, or not more than the token timeout in force. That timeout grows by "
               "`token_coefficient` with each node after the second, and a configured `consensus` "
               "does not. Nodes may then drop each other while a membership forms.",
-     .remedy = "Remove `consensus` (`pcs cluster config update totem consensus=`). Corosync then "
-               "uses 1.2 times the token timeout in force. On Proxmox VE and with sbd, first read "
-               "[what depends on these timeouts](runbook.md#changes).",
+     .remedy = "[Remove `consensus`](runbook.md#changes) (`pcs cluster config update totem "
+               "consensus=`). Corosync then uses 1.2 times the token timeout in force.",
      .source = "corosync.conf(5)"},
     {.name = "two_node_with_more_nodes",
      .severity = Severity::warning,
@@ -112,7 +117,8 @@ constexpr auto table = std::to_array<Check>({
      .finds = "`two_node` is in force, or will be after a restart, and there are more than two "
               "nodes. Each part of one or "
               "two nodes then needs only one vote, so both sides of a split can stay quorate.",
-     .remedy = "Remove `two_node`.",
+     .remedy = "[Change the file](runbook.md#changes) as the finding advises, so that each part "
+               "needs a majority.",
      .source = "votequorum(5); `calculate_quorum` in corosync's `exec/votequorum.c`"},
     {.name = "tie_breaker_unsafe",
      .severity = Severity::warning,
@@ -121,8 +127,8 @@ constexpr auto table = std::to_array<Check>({
               "happens after a restart if `auto_tie_breaker_node` lists several nodes and "
               "`wait_for_all` is off. It also happens if the nodes have different votes with an "
               "odd sum.",
-     .remedy = "For a list, set `wait_for_all: 1`. With different votes, give each node one vote "
-               "or remove `auto_tie_breaker`.",
+     .remedy = "[Change the file](runbook.md#changes) as the finding advises, so that only one "
+               "part can win a tie.",
      .source = "`are_we_quorate` and `check_auto_tie_breaker` in corosync's `exec/votequorum.c`"},
     {.name = "qnetd_on_a_node",
      .severity = Severity::warning,
@@ -139,18 +145,16 @@ constexpr auto table = std::to_array<Check>({
      .finds = "There are two or more nodes, and the crash of one of them costs the quorum although "
               "all are present. The usual case is two nodes with neither `two_node` nor a quorum "
               "device. This check needs a node list.",
-     .remedy = "Give each node one vote, and expect no more votes than there are. With two nodes, "
-               "also add a node or a quorum device. With diskless sbd, [a new device can reset all "
-               "nodes](runbook.md#devices). A reload that raises or lowers votes can cost the "
-               "quorum for a moment; the advice is then a restart.",
+     .remedy = "[Change the file](runbook.md#changes) as the finding advises, so that any one node "
+               "may fail.",
      .source = "votequorum(5)"},
     {.name = "even_votes",
      .severity = Severity::info,
      .find = even_votes,
      .finds = "The votes are an even number, four or more, and there is neither a quorum device "
               "nor a tie breaker. A split into equal halves stops both.",
-     .remedy = "Add a quorum device or a node, or set `auto_tie_breaker`. With diskless sbd, [a "
-               "new device can reset all nodes](runbook.md#devices).",
+     .remedy = "[Change the file](runbook.md#changes) as the finding advises, so that one half "
+               "keeps the quorum.",
      .source = "votequorum(5)"},
     {.name = "device_does_not_fit",
      .severity = Severity::info,
@@ -159,17 +163,17 @@ constexpr auto table = std::to_array<Check>({
               "an even number of nodes, and corosync-qdevice runs it only if the device and each "
               "node have exactly one vote. With `lms`, the device must have one vote less than all "
               "nodes together. If it has fewer, two parts may both have quorum after a restart.",
-     .remedy = "For `ffsplit`, set the device's `votes` to 1. For `lms`, remove the device's line "
-               "`votes`. With `ffsplit` and an odd number of nodes, [remove the "
-               "device](runbook.md#devices), or add a node. Do not switch to `lms` for that, "
-               "because then no node may fail while qnetd is down.",
+     .remedy = "[Change the file](runbook.md#changes) as the finding advises, so that the votes "
+               "fit the algorithm. Do not switch to `lms` for an odd number of nodes, because then "
+               "no node may fail while qnetd is down.",
      .source = "corosync-qdevice(8)"},
     {.name = "last_man_standing_unsafe",
      .severity = Severity::info,
      .find = last_man_standing_unsafe,
      .finds = "`last_man_standing` is configured without `wait_for_all`, or a node does not have "
               "exactly one vote.",
-     .remedy = "Set `wait_for_all: 1` and give each node one vote, or remove `last_man_standing`.",
+     .remedy = "[Change the file](runbook.md#changes) as the finding advises, so that the option "
+               "works safely, or goes.",
      .source = "votequorum(5)"},
     {.name = "two_node_without_wait_for_all",
      .severity = Severity::info,
@@ -177,7 +181,8 @@ constexpr auto table = std::to_array<Check>({
      .finds = "Two nodes have `two_node` and `wait_for_all: 0`. A node that restarts while it is "
               "cut off has quorum at once. Pacemaker may then fence the other node, and Proxmox VE "
               "may start its HA guests a second time.",
-     .remedy = "Set `wait_for_all: 1`, unless a node must be able to start alone.",
+     .remedy = "[Change the file](runbook.md#changes) as the finding advises, unless a node must "
+               "be able to start alone.",
      .source = "votequorum(5)"},
     {.name = "single_link",
      .severity = Severity::info,
@@ -187,10 +192,12 @@ constexpr auto table = std::to_array<Check>({
          "link: by default, LACP may need 90 s to give up a dead port, and [Proxmox VE's HA resets "
          "the nodes before "
          "that](https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_corosync_over_bonds).",
-     .remedy = "Add a link on a separate network: with `pcs cluster link add`, with `crm corosync "
-               "link add` in crmsh 5, or as in [Proxmox VE's "
+     .remedy = "[Add a link](runbook.md#changes) on a separate network as the finding advises. It "
+               "says whether you first need the transport `knet`, which takes a restart of the "
+               "whole cluster, or a `name` for each node. Use `pcs cluster link add`, `crm "
+               "corosync link add` in crmsh 5, or [Proxmox VE's "
                "guide](https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_redundancy). "
-               "Otherwise give each node a `ring1_addr`.",
+               "Without these tools, a link is a `ring1_addr` for each node.",
      .source = "Proxmox VE Administration Guide, \"Cluster Manager\""},
     {.name = "not_encrypted",
      .severity = Severity::info,
@@ -200,12 +207,9 @@ constexpr auto table = std::to_array<Check>({
               "without encryption, or with the transports `udp` and `udpu`.",
      .remedy =
          "If the nodes have no `/etc/corosync/authkey`, create one with corosync-keygen, and copy "
-         "it to all nodes. Then set `crypto_cipher` and `crypto_hash` (`pcs cluster config update "
-         "crypto`). A busy node can miss that reload, and is then cut off until it restarts; so on "
-         "Proxmox VE, [stop HA](runbook.md#restarts) for that time. Corosync 3 encrypts only with "
-         "the "
-         "transport `knet`. If you use another transport, switch to `knet`; then [test the file "
-         "and restart the whole cluster](runbook.md#restarts).",
+         "it to all nodes. Then [change the file](runbook.md#changes) as the finding advises (`pcs "
+         "cluster config update crypto`). A busy node can miss that reload, and is then cut off "
+         "until it restarts; so on Proxmox VE, [stop HA](runbook.md#restarts) for that time.",
      .source = "corosync.conf(5); corosync's `exec/totemconfig.c`"},
 });
 static_assert(std::ranges::is_sorted(table, {}, &Check::severity));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <chrono>
 #include <cstddef>
 #include <ratio>
@@ -109,14 +110,22 @@ std::optional<Problem> single_link(const Facts& facts) {
   }
   const auto& info = facts.view.state().info;
   const bool is_knet = info && info->transport == "knet";
-  return Problem{
-      .message =
-          fmt::format("The {} nodes have one link, so a fault of that network splits the cluster.",
-                      facts.nodes),
-      .advice = {is_knet
-                     ? "Add a second link on a separate network."
-                     : "Add a second link on a separate network. That needs the transport knet, "
-                       "or rrp_mode in corosync 2."}};
+  Advice advice{"Add a second link on a separate network."};
+  if (!is_knet) {
+    advice.change += " That needs the transport knet, or rrp_mode in corosync 2.";
+    advice.apply = apply_by_restart(facts);
+  }
+  const auto& nodes = facts.running.nodes;
+  if (!facts.running.quorum.value_or(model::QuorumOptions{}).lists_this_node ||
+      std::ranges::count(nodes, std::string{}, &model::ListedNode::name) > 0) {
+    advice.change +=
+        " With knet, the node list must also give each node a name; if you use Pacemaker, take "
+        "the names from crm_node -l.";
+  }
+  return Problem{.message = fmt::format(
+                     "The {} nodes have one link, so a fault of that network splits the cluster.",
+                     facts.nodes),
+                 .advice = advice};
 }
 
 std::optional<Problem> not_encrypted(const Facts& facts) {

@@ -60,6 +60,26 @@ std::optional<Step> towards_fault_tolerance(const QuorumSection& section) {
 
 }  // namespace
 
+// It is about the next start, so it judges the file on the disk.
+std::optional<Problem> expected_votes_too_high(const Facts& facts) {
+  const QuorumSection* const file = next_section(facts);
+  const auto rules = file != nullptr ? rules_after_start(*file) : std::nullopt;
+  if (!rules || rules->node_votes.empty() || rules->expected <= all_votes(*file) ||
+      gain_quorum_at_start(*file, {.nodes = file->node_votes.size(),
+                                   .votes = listed_votes(*file),
+                                   .have_device_vote = true,
+                                   .have_tie_breaker = !file->tie_breakers.empty()})) {
+    return std::nullopt;
+  }
+  Facts judged = facts;
+  judged.configured = file;
+  return Problem{
+      .message = fmt::format("expected_votes is {}, but the cluster has only {}. Once corosync has "
+                             "restarted on all nodes, the quorum does not return.",
+                             rules->expected, all_votes(*file)),
+      .advice = advice_on(judged, {steps::remove_expected_votes()}, towards_a_working_device)};
+}
+
 std::optional<Problem> no_fault_tolerance(const Facts& facts) {
   const auto whole = whole_cluster(facts);
   if (!whole || whole->members.size() < 2) {

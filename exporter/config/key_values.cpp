@@ -120,6 +120,7 @@ QuorumOptions quorum_options(const Keys& keys, const std::vector<ListedNode>& no
       parse_tie_breaker(text_in(keys, "quorum.auto_tie_breaker_node").value_or("lowest"));
   options.has_invalid_tie_breaker_node =
       breaker == TieBreaker{.kind = TieBreaker::Kind::list, .list = {}};
+  options.lists_tie_breakers = !breaker.list.empty();
   options.tie_breakers = tie_breakers_among(nodes, breaker);
   return options;
 }

@@ -56,9 +56,11 @@ void list_lines_in_doubt(const InForce& in_force, const File& file, model::NextS
 void describe(const InForce& in_force, const File& file, model::NextStart& next) {
   const Keys& keys = file.parsed.keys;
   next.is_parsed = true;
+  next.has_started = file.origin != Origin::unknown;
   next.nodes = listed_nodes(keys, file.dialect);
   next.listed_twice = find_listed_twice(next.nodes);
-  if (file.origin == Origin::unknown && text_in(keys, "quorum.provider") == "corosync_votequorum") {
+  if ((!next.has_started || !next.changes.empty()) &&
+      text_in(keys, "quorum.provider") == "corosync_votequorum") {
     next.device = device_in(keys);
     next.quorum = quorum_options(keys, next.nodes);
     next.quorum->lists_this_node = lists_this_node(in_force, file);

@@ -101,6 +101,9 @@ struct QuorumRules {
   TieBreaker tie_breaker{};
   // runtime.votequorum.ev_barrier: allow_downscale does not lower the expected votes below this.
   std::optional<std::uint32_t> least_expected{};
+  // runtime.votequorum.ev_tracking_barrier: the most votes since the start, which a reload expects
+  // again. Only with allow_downscale or expected_votes_tracking.
+  std::optional<std::uint32_t> tracked_expected{};
   bool operator==(const QuorumRules&) const = default;
 };
 

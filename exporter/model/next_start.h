@@ -47,9 +47,10 @@ struct NextStart {
   // Lines such as "totem.link_mode: rr", of which cmap does not show whether they are in force.
   std::vector<std::string> unproven_lines{};  // nor does anything else
   std::vector<std::string> proven_lines{};    // but the exporter remembers or observes it
-  // If the file could be parsed; `quorum` only if it has a provider, and corosync has not started
-  // with it:
+  // If the file could be parsed. `quorum` needs a provider. It is also empty if corosync has
+  // started with this file and nothing differs, because we then believe what corosync has loaded.
   bool is_parsed = false;
+  bool has_started = false;  // the running corosync, with this file
   std::optional<QuorumOptions> quorum{};
   std::optional<DeviceConfiguration> device{};
   std::vector<ListedNode> nodes{};

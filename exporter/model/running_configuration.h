@@ -32,6 +32,7 @@ struct QuorumOptions {
   bool last_man_standing = false;
   bool auto_tie_breaker = false;
   bool has_invalid_tie_breaker_node = false;
+  bool lists_tie_breakers = false;  // by their ids, and not as the lowest or the highest
   // The entries of the node list that auto_tie_breaker would choose from, as positions.
   std::vector<std::size_t> tie_breakers{};
   bool allow_downscale = false;

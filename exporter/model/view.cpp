@@ -98,7 +98,8 @@ std::optional<std::uint64_t> View::newer_version_than(NodeId id) const {
 
 std::optional<Refusal> View::refusal_at_start() const {
   if (const NextStart* const next = next_start(); next != nullptr && next->is_parsed) {
-    return next->quorum ? model::refusal_at_start(*next->quorum) : std::nullopt;
+    return next->quorum && !next->has_started ? model::refusal_at_start(*next->quorum)
+                                              : std::nullopt;
   }
   const RunningConfiguration* const running = running_configuration();
   return has_provider() && running != nullptr && running->quorum

@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 #include <string>
 #include <string_view>
 
@@ -21,25 +22,30 @@ bool is_unsafe(const checks::Finding& finding) {
 
 // Each section of the runbook that the advice names becomes a link.
 Html with_links(std::string_view advice) {
+  constexpr auto sections = std::to_array<std::string_view>({"Changes", "Devices", "Restarts"});
+  const auto words = [](std::string_view name) {
+    return fmt::format("\"{}\" in the runbook", name);
+  };
+  const auto start = [&](std::string_view name) { return advice.find(words(name)); };
   Html html;
-  // In their order in an advice.
-  for (const std::string_view section : {"Devices", "Changes", "Restarts"}) {
-    const std::string words = fmt::format("\"{}\" in the runbook", section);
-    if (const auto start = advice.find(words); start != std::string_view::npos) {
-      html << advice.substr(0, start) << "<a href='runbook#" << anchor_of(section) << "'>" << words
-           << "</a>";
-      advice.remove_prefix(start + words.size());
-    }
+  for (auto next = std::ranges::min(sections, {}, start); start(next) != std::string_view::npos;
+       next = std::ranges::min(sections, {}, start)) {
+    html << advice.substr(0, start(next)) << "<a href='runbook#" << anchor_of(next) << "'>"
+         << words(next) << "</a>";
+    advice.remove_prefix(start(next) + words(next).size());
   }
   html << advice;
   return html;
 }
 
-Html finding_item(const checks::Finding& finding) {
+// It does not repeat the `caution` with which the card begins.
+Html finding_item(const checks::Finding& finding, const std::string& caution) {
+  const bool repeats = finding.advice.starts_with(caution + " ");
+  const auto advice = std::string_view{finding.advice}.substr(repeats ? caution.size() + 1 : 0);
   const std::string_view severity = name_of(finding.severity);
   Html html;
   html << "<li class='" << severity << "'>" << icon(severity) << "<div><p class='problem'>"
-       << finding.message << "</p><p class='advice'>" << with_links(finding.advice) << " <code>"
+       << finding.message << "</p><p class='advice'>" << with_links(advice) << " <code>"
        << finding.check << "</code>";
   if (is_unsafe(finding)) {
     html << " " << what_to_do("CorosyncConfigUnsafe");
@@ -59,13 +65,17 @@ Html configuration_card(const std::optional<checks::Review>& review) {
   html << "<section class='configuration card"
        << (std::ranges::any_of(review->findings, is_unsafe) ? " unsafe" : "")
        << "'><h2>Configuration</h2><ul>";
+  if (!review->caution.empty()) {
+    html << "<li class='warning'>" << icon("warning") << "<div><p class='problem'>"
+         << with_links(review->caution) << "</p></div></li>";
+  }
   for (const checks::Finding& finding : review->findings) {
-    html << finding_item(finding);
+    html << finding_item(finding, review->caution);
   }
   html << "</ul>";
   if (!review->is_complete) {
     html << "<p class='nothing'>Most checks must wait until a reload succeeds.</p>";
-  } else if (review->findings.empty()) {
+  } else if (review->findings.empty() && review->caution.empty()) {
     html << "<p class='nothing'>The checks have found nothing.</p>";
   }
   if (!review->not_compared.empty()) {

@@ -27,6 +27,8 @@ namespace {
 
 constexpr const char* device_prefix = "quorum.device.";
 constexpr const char* barrier_key = "runtime.votequorum.ev_barrier";
+constexpr const char* tracking_key = "runtime.votequorum.ev_tracking_barrier";
+constexpr const char* barriers_prefix = "runtime.votequorum.ev_";
 constexpr const char* reload_key = "config.totemconfig_reload_in_progress";
 
 // If one of these keys changes, all are read again.
@@ -154,7 +156,7 @@ ConfigurationReader::ConfigurationReader(Calls& calls, Shared<config::InForce> e
   for (const char* const prefix : tracked_prefixes) {
     cmap_.track(prefix);
   }
-  for (const std::string& prefix : {members_prefix(generation_), std::string{barrier_key}}) {
+  for (const std::string& prefix : {members_prefix(generation_), std::string{barriers_prefix}}) {
     cmap_.track(prefix, CmapReader::set_flag, has_runtime_changed_.get());
   }
 }
@@ -399,6 +401,9 @@ ConfigurationRead ConfigurationReader::cluster(const std::vector<NodeId>& nodes,
   reading.wait_for_all_status = cmap_.number("runtime.votequorum.wait_for_all_status") == 1U;
   if (const auto barrier = runtime(barrier_key)) {
     reading.rules.least_expected = static_cast<std::uint32_t>(*barrier);
+  }
+  if (const auto tracked = runtime(tracking_key)) {
+    reading.rules.tracked_expected = static_cast<std::uint32_t>(*tracked);
   }
   for (const NodeId id : nodes) {
     if (!reading.nodes.contains(id)) {

@@ -42,6 +42,8 @@ class EachCheck(LoneCase):
                  conf(2, quorum={'two_node': 1})),
                 ('expected_votes_too_low', 'warning', conf(5, quorum={'expected_votes': 3}),
                  conf(5, quorum={'expected_votes': 4})),
+                ('expected_votes_too_high', 'warning', conf(1, quorum={'expected_votes': 3}),
+                 conf(1, quorum={'expected_votes': 1})),
                 ('tie_breaker_unsafe', 'warning',
                  conf(4, quorum={'auto_tie_breaker': 1, 'auto_tie_breaker_node': '3 1'}),
                  conf(4, quorum={'auto_tie_breaker': 1, 'auto_tie_breaker_node': '3'})),

@@ -188,6 +188,7 @@ add_unit_tests(libqb_tests THREADS
 
 add_unit_tests(checks_tests
   SOURCES
+    checks/caution_test.cpp
     checks/checks_test.cpp
     checks/document_test.cpp
   LIBRARIES checks print_model)

@@ -89,7 +89,8 @@ TEST(OptionsTest, ChecksAreIgnoredByName) {
       complaint({"--config.ignore-check=links"}),
       "--config.ignore-check: \"links\" is not a check: use one of will_not_start, "
       "restart_changes, "
-      "node_listed_twice, loopback_address, expected_votes_too_low, option_disabled, "
+      "node_listed_twice, loopback_address, expected_votes_too_low, expected_votes_too_high, "
+      "option_disabled, "
       "slower_than_watchdog, consensus_too_short, two_node_with_more_nodes, tie_breaker_unsafe, "
       "qnetd_on_a_node, no_fault_tolerance, even_votes, device_does_not_fit, "
       "last_man_standing_unsafe, two_node_without_wait_for_all, single_link, not_encrypted");

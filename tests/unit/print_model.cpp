@@ -159,7 +159,8 @@ void PrintTo(const DeviceConfiguration& device, std::ostream* out) {
 
 void PrintTo(const QuorumRules& rules, std::ostream* out) {
   *out << "{tie_breaker " << static_cast<int>(rules.tie_breaker.kind) << " list "
-       << text(rules.tie_breaker.list) << " least_expected " << text(rules.least_expected) << "}";
+       << text(rules.tie_breaker.list) << " least_expected " << text(rules.least_expected)
+       << " tracked_expected " << text(rules.tracked_expected) << "}";
 }
 
 void PrintTo(const NodeConfiguration& configuration, std::ostream* out) {
@@ -174,7 +175,8 @@ void PrintTo(const QuorumOptions& options, std::ostream* out) {
        << " two_node " << options.two_node << " wait_for_all " << text(options.wait_for_all)
        << " last_man_standing " << options.last_man_standing << " auto_tie_breaker "
        << options.auto_tie_breaker << " has_invalid_tie_breaker_node "
-       << options.has_invalid_tie_breaker_node << " tie_breakers " << text(options.tie_breakers)
+       << options.has_invalid_tie_breaker_node << " lists_tie_breakers "
+       << options.lists_tie_breakers << " tie_breakers " << text(options.tie_breakers)
        << " allow_downscale " << options.allow_downscale << " has_device " << options.has_device
        << " device_votes " << text(options.device_votes) << "}";
 }

@@ -16,6 +16,16 @@
 
 namespace corosync_exporter::model {
 
+// What is left of a cluster, with votequorum's numbers.
+struct Remainder {
+  std::vector<NodeId> members{};
+  std::uint32_t expected = 0;
+  std::uint32_t required = 0;
+  bool has_device_vote = false;
+  bool master_wins = false;
+  bool quorate = true;
+};
+
 // By default, a cluster in which no check finds anything.
 struct Configured {
   QuorumOptions quorum{.node_votes = {1, 1, 1}, .lists_this_node = true, .tie_breakers = {0}};
@@ -28,7 +38,9 @@ struct Configured {
   std::optional<DeviceConfiguration> device{};
   std::optional<Votes> in_force{};  // if empty, the configured options are in force
   TieBreaker tie_breaker{};         // in force
+  std::optional<std::uint32_t> tracked_expected{};
   std::optional<NextStart> file{};
+  std::optional<Remainder> remainder{};  // if empty, all nodes are members
 
   Configured& nodes(std::vector<std::uint32_t> node_votes) {
     quorum.node_votes = std::move(node_votes);
@@ -82,6 +94,10 @@ struct Configured {
     file->file = "/etc/corosync/corosync.conf";
     return *this;
   }
+  Configured& left_with(Remainder left) {
+    remainder = std::move(left);
+    return *this;
+  }
   Configured& still_in_force(const Votes& options) {
     in_force = options;
     return *this;
@@ -96,13 +112,13 @@ struct Configured {
     }
     read.device = device;
     read.rules.tie_breaker = tie_breaker;
+    read.rules.tracked_expected = tracked_expected;
     RunningConfiguration all = running;
     all.quorum = quorum;
     read.running = all;
     return read;
   }
 
-  // All nodes are members.
   [[nodiscard]] Story story() const {
     Votes all = in_force.value_or(Votes{.two_node = quorum.two_node,
                                         .wait_for_all = waits_for_all(quorum),
@@ -124,6 +140,17 @@ struct Configured {
     all.required = all.two_node && members.size() <= 2 ? 1 : all.expected / 2 + 1;
     Story told = Story{}.connect();
     form(told, ring(1, 8), true, members);
+    if (remainder) {
+      form(told, ring(1, 12), remainder->quorate, remainder->members);
+      all.expected = all.highest_expected = remainder->expected;
+      all.required = remainder->required;
+      all.present = remainder->has_device_vote ? all.qdevice.value() : 0;
+      for (const NodeId member : remainder->members) {
+        all.present += all.nodes[member].votes;
+        all.nodes[member].qdevice = Qdevice{.casting_vote = remainder->has_device_vote,
+                                            .master_wins = remainder->master_wins};
+      }
+    }
     if (file) {
       told.then(NextStartRead{*file});
     }

@@ -52,6 +52,17 @@ TEST(ConfigurationCardTest, AdviceLinksToTheSectionOfTheRunbookThatItNames) {
   }
 }
 
+TEST(ConfigurationCardTest, BeginsWithWhatAReloadWouldCostAndSaysItOnce) {
+  Configured forced = Configured{}.left_with({.members = ids({1}), .expected = 1, .required = 1});
+  const auto begins = ::testing::ContainsRegex(
+      "</h2><ul><li class='warning'><svg[^/]*/use></svg><div><p class='problem'>A reload or a "
+      "restart "
+      "now ends the quorum");
+  EXPECT_THAT(card_of(forced.story()), AllOf(begins, Not(HasSubstr("have found nothing"))));
+  EXPECT_THAT(card_of(forced.links(1).story()),
+              AllOf(begins, HasSubstr("<p class='advice'>Add a second link")));
+}
+
 TEST(ConfigurationCardTest, AHostCannotAddMarkup) {
   EXPECT_THAT(card_of(Configured{}.with_device("lms", {}, "node1.<img>").story()),
               HasSubstr("(host: node1.&lt;img&gt;)"));

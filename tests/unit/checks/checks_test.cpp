@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checks/advice_parts.h"
 #include "checks/review.h"
 #include "stories_configured.h"
 
@@ -193,6 +194,26 @@ std::vector<Case> cases() {
       {"expected_votes_too_low", three().nodes({4000000000, 4000000000}).expected(1)},
       {"expected_votes_too_low", unlisted().expected(1)},
 
+      {"expected_votes_too_high", two().with(two_node).expected(3),
+       "expected_votes is 3, but the cluster has only 2. Once corosync has restarted on all nodes, "
+       "the quorum does not return. Remove expected_votes."},
+      {"expected_votes_too_high", three().nodes({1}).expected(3), "has only 1."},
+      {"expected_votes_too_high", three().expected(6), "has only 3."},
+      {"expected_votes_too_high", three().expected(4).wait_for_all(true), "has only 3."},
+      {"expected_votes_too_high", two().expected(6).with_device("ffsplit", 1), "has only 3."},
+      {"expected_votes_too_high",
+       two().with(two_node).on_disk(
+           {.is_parsed = true, .quorum = two().with(two_node).expected(3).quorum}),
+       "has only 2."},
+      {"expected_votes_too_high", two().with(two_node).expected(3).on_disk(
+                                      {.is_parsed = true, .quorum = two().with(two_node).quorum})},
+      {"expected_votes_too_high", three().expected(4)},
+      {"expected_votes_too_high", three().expected(5)},
+      {"expected_votes_too_high", two().expected(5).with_device("ffsplit", 1)},
+      {"expected_votes_too_high", two().with(two_node).expected(3).wait_for_all(false)},
+      {"expected_votes_too_high", three().expected(6).with(downscale)},
+      {"expected_votes_too_high", unlisted().expected(6)},
+
       {"tie_breaker_unsafe", two().with(tie_breaker).tie_breakers({1, 0}), "lists 2 nodes"},
       {"tie_breaker_unsafe", two().nodes({1, 2}).with(tie_breaker).wait_for_all(true),
        "can give quorum to 1 of them"},
@@ -246,6 +267,7 @@ std::vector<Case> cases() {
       {"last_man_standing_unsafe", two().with(last_man).with(two_node)},  // implies wait_for_all
 
       {"single_link", three().links(1), "The 3 nodes have one link"},
+      {"single_link", three().links(1).listing({{.name = "a"}, {}}), "give each node a name"},
       {"single_link", three().nodes({1}).links(1)},
       {"single_link", three().links({})},
 
@@ -280,10 +302,10 @@ TEST(ChecksTest, EachAdviceToRestartBeginsWithTheTestOnEveryNode) {
   std::set<std::string_view> advising;
   for (const Case& row : cases()) {
     for (const Finding& finding : review(row.cluster.story()).value_or(Review{}).findings) {
-      if (const auto restart = finding.advice.find("estart"); restart != std::string::npos) {
+      const std::string advice = parts_of(finding.advice).rest;
+      if (const auto restart = advice.find("estart"); restart != std::string::npos) {
         advising.insert(finding.check);
-        EXPECT_LT(finding.advice.find("corosync -t, as root on every node"), restart)
-            << finding.advice;
+        EXPECT_LT(advice.find("corosync -t, as root on every node"), restart) << finding.advice;
       }
     }
   }
@@ -404,6 +426,24 @@ TEST(ChecksTest, ANewTokenTimeoutNeedsASecondReload) {
   EXPECT_THAT(advice_to_apply(three(), three(), "totem.window_size"), Not(twice));
 }
 
+TEST(ChecksTest, ASecondLinkMayNeedKnetAndNames) {
+  const Configured cluster =
+      three().links(1).listing({{.name = "a"}, {.name = "b"}, {.name = "c"}});
+  EXPECT_THAT(sentences({"single_link", cluster}),
+              ::testing::EndsWith(". Add a second link on a separate network."));
+  ConfigurationRead udpu = cluster.reading();
+  udpu.info.transport = "udpu";
+  EXPECT_THAT(review(cluster.story().read(udpu)).value().findings.at(0).advice,
+              ::testing::ContainsRegex("needs the transport knet.*restart the whole cluster"));
+}
+
+TEST(ChecksTest, EachRemedyOfTheManualLinksToTheConditionsOfAChange) {
+  for (const Check& check : all_checks()) {
+    EXPECT_THAT(std::string{check.remedy},
+                ::testing::ContainsRegex("runbook.md#(changes|devices)"));
+  }
+}
+
 TEST(ChecksTest, AThirdNodeHelpsOnlyWithEqualVotes) {
   EXPECT_THAT(sentences({"no_fault_tolerance", two().nodes({2, 1})}),
               ::testing::EndsWith("Add a node. Also give each node one vote."));
@@ -417,7 +457,7 @@ TEST(ChecksTest, NothingAdvisesAReloadOrARestartWhileCorosyncWillNotStart) {
       EXPECT_FALSE(made.findings.empty());
       for (const Finding& finding : made.findings) {
         EXPECT_THAT(
-            finding.advice,
+            parts_of(finding.advice).rest,
             ::testing::Not(::testing::ContainsRegex("[Rr]estart|Reload|(and|with a) reload")));
       }
     }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // A cluster that starts, reloads, splits and restarts, after votequorum.c step by step. It shares
 // no code with the checks, and tries every history instead of calculating.
-// tests/cluster/test_checks_in_splits.py compares it with corosync.
+// tests/cluster/test_checks_in_splits.py and test_reloads.py compare it with corosync.
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <bit>
 #include <compare>
 #include <cstdint>
@@ -209,6 +210,32 @@ inline Part settled(const Daemon& daemon, const Part& part, Nodes nodes) {
   return part.last_man_standing && has_timer && next.quorate
              ? recalculated(daemon, next, part.members, true)
              : next;
+}
+
+// corosync-quorumtool -e, with the votes that are present.
+inline Part forced(const Daemon& daemon, Part part, Nodes previous) {
+  if (!daemon.tracking) {
+    part.expected = part.quorum = 0;
+  }
+  return recalculated(daemon, part, previous);
+}
+
+// These members run as `daemon`, and reload. The first verdict is that before the required votes
+// may fall, and the second one is the last.
+inline std::array<bool, 2> verdicts_of_reload(const Daemon& daemon, Part part, Nodes previous,
+                                              const File& file) {
+  const Daemon next = reload(daemon, file);
+  if (count(part.members) > 1) {  // a node may hear itself before it hears the others
+    part.quorum = std::max(part.quorum, part.expected / 2 + 1);
+  }
+  part.expected = (daemon.tracking ? daemon : next).expected_votes;
+  part.has_vote = part.has_vote && may_get_vote(next, part.members);
+  Daemon without_barrier = next;  // the reload moves it to the expected votes
+  without_barrier.allow_downscale = false;
+  part = recalculated(without_barrier, part, previous);
+  const bool on_the_way = part.quorate;
+  part.quorum = 0;
+  return {on_the_way, recalculated(without_barrier, part, previous).quorate};
 }
 
 // Calls `use` with each set of some, but not all of these nodes.

@@ -19,6 +19,7 @@
 #include <utility>
 #include <vector>
 
+#include "checks/advice_parts.h"
 #include "checks/cluster_model.h"
 #include "checks/review.h"
 #include "golden.h"
@@ -162,7 +163,7 @@ const std::vector<Cluster>& clusters() {
   return chosen;
 }
 
-std::vector<Finding> findings_about(const Cluster& cluster) {
+Review review_about(const Cluster& cluster, const std::optional<model::Remainder>& left = {}) {
   const File& file = cluster.file;
   const Daemon& daemon = cluster.daemon;
   const std::map<std::string, std::vector<std::size_t>> breakers{
@@ -178,6 +179,7 @@ std::vector<Finding> findings_about(const Cluster& cluster) {
                  .last_man_standing = file.last_man_standing,
                  .auto_tie_breaker = file.auto_tie_breaker,
                  .has_invalid_tie_breaker_node = file.tie_breaker_node == "invalid",
+                 .lists_tie_breakers = file.tie_breaker_node == "2 1",
                  .tie_breakers = breakers.at(file.tie_breaker_node),
                  .allow_downscale = file.allow_downscale},
       .in_force = model::Votes{.two_node = daemon.two_node,
@@ -198,8 +200,16 @@ std::vector<Finding> findings_about(const Cluster& cluster) {
             ? model::TieBreaker{.kind = Kind::highest}
             : model::TieBreaker{.kind = Kind::list, .list = model::ids({2, 1})};
   }
+  if (daemon.tracking) {
+    configured.tracked_expected = daemon.expected_votes;
+  }
+  configured.remainder = left;
   const model::Story story = configured.story();
-  return review_of(model::View{story.state(), story.now().steady}, {}).value_or(Review{}).findings;
+  return review_of(model::View{story.state(), story.now().steady}, {}).value_or(Review{});
+}
+
+std::vector<Finding> findings_about(const Cluster& cluster) {
+  return review_about(cluster).findings;
 }
 
 bool has_split_brain(const Cluster& cluster) {
@@ -270,6 +280,10 @@ const std::vector<Claim>& claims() {
   static const std::vector<Claim> all{
       {std::regex{"will not start again"},
        [](const Cluster& cluster, const auto&) { return !start(cluster.file); }},
+      {std::regex{"the quorum does not return"},
+       [](const Cluster& cluster, const auto&) {
+         return !whole(start(cluster.file).value()).quorate;
+       }},
       {std::regex{"Corosync (?:turns|has turned) (two_node|auto_tie_breaker) off"},
        [](const Cluster& cluster, const auto& found) { return !is_on(cluster.daemon, found[1]); }},
       {std::regex{"orosync turns (two_node|auto_tie_breaker) off"},
@@ -349,6 +363,22 @@ TEST(EveryConfigurationTest, NoFindingClaimsWhatDoesNotHappen) {
   }
 }
 
+TEST(EveryConfigurationTest, AFindingNamesEachFileThatExpectsTooMuchForAQuorum) {
+  int too_high = 0;
+  for (const Cluster& cluster : clusters()) {
+    const auto next = start(cluster.file);
+    const bool is_too_high =
+        next && !whole(*next).quorate &&
+        next->expected_votes > next->votes_of(next->all()) + *next->device_votes;
+    too_high += is_too_high ? 1 : 0;
+    EXPECT_EQ(
+        std::ranges::count(findings_about(cluster), "expected_votes_too_high", &Finding::check),
+        is_too_high ? 1 : 0)
+        << text_of(cluster);
+  }
+  EXPECT_GT(too_high, 10);
+}
+
 std::vector<std::string> split(const std::string& text, const std::regex& at) {
   return {std::sregex_token_iterator{text.begin(), text.end(), at, -1},
           std::sregex_token_iterator{}};
@@ -394,7 +424,8 @@ auto options_of(const Daemon& daemon) {
 // The cluster after each choice that the advice leaves, and a reload or the restart that it asks
 // for. While corosync would not start, no finding says how to apply a change; restart_changes does
 // that afterwards, and asks for a restart if a reload leaves other options in force.
-std::vector<Cluster> following(const Cluster& cluster, const std::string& advice) {
+std::vector<Cluster> following(const Cluster& cluster, const std::string& said) {
+  const std::string advice = parts_of(said).rest;
   static const std::regex form{
       R"((?:(?!Test|First)([^.]*)\. ?)?(?:(?:To be safe, also|Also) ([^.]*)\. ?)?(?:With diskless sbd[^.]*\. ?)?((?:That|Test|First|Until) .*)?)"};
   static const std::regex either{", (or )?"};
@@ -481,6 +512,160 @@ TEST(EveryConfigurationTest, EachAdviceEndsItsFindingAndKeepsTheQuorum) {
             << story;
       }
     }
+  }
+}
+
+// Nodes that have quorum, while the others are off.
+struct Remains {
+  Part part;
+  Nodes previous = 0;
+  auto operator<=>(const Remains&) const =
+      default;  // NOLINT(modernize-use-nullptr,readability-implicit-bool-conversion)
+};
+
+// The others have left at once, or one by one, or the quorum was forced after that.
+std::set<Remains> ways_to(const Daemon& daemon, Nodes nodes) {
+  if (!whole(daemon).quorate) {
+    return {};
+  }
+  Remains slowly{whole(daemon), daemon.all()};
+  for (Nodes node = std::bit_floor(daemon.all()); node != 0; node >>= 1U) {
+    if (const Nodes before = slowly.part.members; (nodes & node) == 0) {
+      slowly = {daemon.algorithm.empty() ? settled(daemon, slowly.part, before & ~node)
+                                         : shrunk(daemon, slowly.part, before & ~node, true),
+                before};
+    }
+  }
+  std::set<Remains> ways{slowly,
+                         {shrunk(daemon, whole(daemon), nodes, true), daemon.all()},
+                         {shrunk(daemon, whole(daemon), nodes, false), daemon.all()}};
+  for (const Remains& way : std::set{ways}) {
+    ways.insert({forced(daemon, way.part, way.previous), way.previous});
+  }
+  std::erase_if(ways, [](const Remains& way) { return !way.part.quorate; });
+  return ways;
+}
+
+model::Remainder remainder_of(const Part& part) {
+  model::Remainder left{
+      .expected = part.expected, .required = part.quorum, .has_device_vote = part.has_vote};
+  for (std::uint32_t i = 0; part.members >> i != 0; ++i) {
+    if ((part.members >> i & 1U) != 0) {
+      left.members.push_back(model::id(i + 1));
+    }
+  }
+  return left;
+}
+
+// For how many of the files the model loses the quorum.
+struct Losses {
+  std::size_t for_a_moment = 0;
+  std::size_t at_reload = 0;
+  std::size_t at_restart = 0;
+
+  Losses(const Cluster& cluster, const Remains& left, const std::vector<File>& files) {
+    for (const File& file : files) {
+      const auto [on_the_way, at_last] =
+          verdicts_of_reload(cluster.daemon, left.part, left.previous, file);
+      for_a_moment += !on_the_way && at_last ? 1 : 0;
+      at_reload += at_last ? 0 : 1;
+      const auto next = start(file);
+      const Nodes starting = left.part.members | (file.all() & ~cluster.file.all());
+      const bool has_vote = left.part.has_vote || cluster.file.algorithm.empty();
+      at_restart += next && !started(*next, starting, has_vote).quorate ? 1 : 0;
+    }
+  }
+};
+
+void expect_remedies_to_help(const Cluster& cluster, const Remains& left,
+                             const std::vector<File>& files, bool restarts,
+                             const std::string& caution) {
+  static const std::regex either{", or "};
+  for (const std::string& remedy : split(caution.substr(caution.find("First")), either)) {
+    Remains mended = left;
+    std::vector<File> edited = files;
+    if (has(remedy, "bring the missing nodes back") || has(remedy, "restore the vote")) {
+      mended.part = shrunk(cluster.daemon, left.part,
+                           has(remedy, "nodes back") ? cluster.daemon.all() : left.part.members,
+                           left.part.has_vote || has(remedy, "restore the vote"));
+    }
+    for (File& file : edited) {
+      file.expected_votes = has(remedy, "delete expected_votes") ? 0 : file.expected_votes;
+    }
+    const Losses losses{cluster, mended, edited};
+    EXPECT_TRUE(has(remedy, "runbook") ||
+                losses.at_reload + (restarts ? losses.at_restart : 0) == 0)
+        << remedy;
+  }
+}
+
+void expect_right_caution(const Cluster& cluster, const Remains& left,
+                          const std::vector<File>& files, bool restarts,
+                          const std::string& caution) {
+  const Losses losses{cluster, left, files};
+  const bool only_restarts = has(caution, "restart now") && !has(caution, "reload");
+  if (losses.at_reload > 0 || (restarts && losses.at_restart > 0)) {
+    EXPECT_TRUE(has(caution, "end") && (losses.at_reload == 0 || !only_restarts));
+  } else if (losses.for_a_moment > 0) {
+    EXPECT_TRUE(restarts || !caution.empty());
+  } else {  // the model knows the last membership, and changes all votes at once
+    const auto has_other_votes = [&](const File& file) {
+      return !std::ranges::equal(std::span{file.votes}.first(cluster.file.votes.size()),
+                                 cluster.file.votes);
+    };
+    const bool may_tie = cluster.daemon.asks_for_tie_breaker || cluster.file.auto_tie_breaker;
+    EXPECT_TRUE(caution.empty() || (has(caution, "may end") && may_tie) ||
+                std::ranges::any_of(files, has_other_votes));
+  }
+  if (has(caution, "now ends")) {
+    EXPECT_EQ(only_restarts ? losses.at_restart : losses.at_reload, files.size());
+  }
+  if (!caution.empty()) {
+    expect_remedies_to_help(cluster, left, files, restarts, caution);
+  }
+}
+
+TEST(EveryConfigurationTest, WhileNodesAreOffEachAdviceThatCostsTheQuorumSaysSoFirst) {
+  std::mt19937 random{1};  // NOLINT(cert-msc32-c,cert-msc51-cpp): the sample must stay the same
+  std::map<bool, int> cautions;
+  for (const Cluster& cluster : clusters()) {
+    const auto nodes = static_cast<Nodes>(random() & cluster.file.all()) | 1U;
+    for (const Remains& left :
+         start(cluster.file) ? ways_to(cluster.daemon, nodes) : std::set<Remains>{}) {
+      SCOPED_TRACE(text_of(cluster) + "\n  members " + std::to_string(nodes) + ", expected " +
+                   std::to_string(left.part.expected) +
+                   (left.part.has_vote ? ", with" : ", without") + " the device");
+      const Review review = review_about(cluster, remainder_of(left.part));
+      expect_right_caution(cluster, left, {cluster.file}, false, review.caution);
+      for (const Finding& finding : review.findings) {
+        SCOPED_TRACE(finding.advice);
+        std::vector<File> files;
+        std::ranges::transform(following(cluster, finding.advice), std::back_inserter(files),
+                               &Cluster::file);
+        const auto [caution, rest] = parts_of(finding.advice);
+        expect_right_caution(cluster, left, files, has(rest, "restart the whole cluster"), caution);
+        ++cautions[!caution.empty()];
+      }
+    }
+  }
+  EXPECT_GT(cautions[true], 100);
+  EXPECT_GT(cautions[false], 100);
+}
+
+// The tests above prove the advice. Nothing would prove a recipe in docs/checks.md.
+TEST(EveryConfigurationTest, TheManualSendsTheReaderToTheAdviceAndNamesNoOption) {
+  static const std::regex option{"`[a-z]*(_|votes)"};
+  std::set<std::string_view> found;
+  for (const Cluster& cluster : std::span{clusters()}.first(sample_size)) {
+    std::ranges::transform(findings_about(cluster), std::inserter(found, found.end()),
+                           &Finding::check);
+  }
+  EXPECT_GT(found.size(), 10U);
+  for (const Check& check : all_checks()) {
+    const std::string remedy{check.remedy};
+    EXPECT_TRUE(!found.contains(check.name) ||
+                (has(remedy, "as the finding advises") && !std::regex_search(remedy, option)))
+        << remedy;
   }
 }
 
