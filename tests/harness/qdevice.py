@@ -29,7 +29,8 @@ CONF = {
 class Qdevice:
     """Its daemons end when the lab ends, or earlier."""
 
-    def __init__(self, lab, work):
+    def __init__(self, lab, work, flags=''):
+        self._flags = flags  # of corosync-qdevice
         self._lab = lab
         self._work = work
         self._daemons = {}
@@ -50,7 +51,7 @@ class Qdevice:
         if wait:
             self._lab.wait_for_all_members()
         self._start(f'device {node}', self._lab.command(
-            node, 'sh', '-c', 'mkdir -p /run/corosync-qdevice && exec corosync-qdevice -f'))
+            node, 'sh', '-c', f'mkdir -p /run/corosync-qdevice && exec corosync-qdevice -f {self._flags}'))
 
     def start_voting(self, seconds=VOTE_SECONDS, nodes=None):
         """Starts the devices, and waits until each votes. `nodes`, if not all, must have joined already.
