@@ -426,7 +426,7 @@ groups:
           summary: The two nodes of a cluster were apart, and are together again.
           description: >-
             The two nodes of cluster {{ $labels.cluster }} were apart, and each may have run the services alone. They are together again.
-            Check that no service runs twice, and check the data.
+            If a service runs twice, stop one copy at once. Check the data.
           runbook_url: "{{ $externalURL }}/consoles/corosync-runbook.html#corosyncsplitbriefly"
 
   - name: corosync-exporter

@@ -35,7 +35,7 @@ tests:
           - exp_labels: {severity: warning, job: corosync, cluster: east}
             exp_annotations: &message
               summary: The two nodes of a cluster were apart, and are together again.
-              description: The two nodes of cluster east were apart, and each may have run the services alone. They are together again. Check that no service runs twice, and check the data.
+              description: The two nodes of cluster east were apart, and each may have run the services alone. They are together again. If a service runs twice, stop one copy at once. Check the data.
               runbook_url: /consoles/corosync-runbook.html#corosyncsplitbriefly
       - {alertname: CorosyncSplitBriefly, eval_time: 17m}
 
