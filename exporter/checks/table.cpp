@@ -13,12 +13,9 @@ constexpr auto table = std::to_array<Check>({
     {.name = "will_not_start",
      .severity = Severity::warning,
      .find = will_not_start,
-     .finds =
-         "Corosync will refuse corosync.conf at its next start. The finding names the wrong line, "
-         "a name without a fitting address, or a conflict between options. The usual conflict is a "
-         "quorum device beside `two_node`, `last_man_standing`, `auto_tie_breaker` or "
-         "`allow_downscale`. A quorum device also needs its own `votes` if you set "
-         "`expected_votes`, or if a node has several votes. A reload only logs such a conflict.",
+     .finds = "Corosync will refuse corosync.conf at its next start. The finding names the wrong "
+              "line, a name without a fitting address, or a conflict between options, usually with "
+              "[a quorum device](runbook.md#devices). A reload only logs such a conflict.",
      .remedy =
          "[Correct the file](runbook.md#changes) or the name as the finding advises, and keep "
          "corosync running until then. Meanwhile no finding advises a reload or a restart. If the "
@@ -68,21 +65,18 @@ constexpr auto table = std::to_array<Check>({
     {.name = "expected_votes_too_high",
      .severity = Severity::warning,
      .find = expected_votes_too_high,
-     .finds = "`expected_votes` is so high that all listed nodes and the quorum device together "
-              "cannot gain quorum after a start. That happens if you remove nodes, and leave the "
-              "line. The cluster may work until corosync has restarted on all nodes.",
+     .finds =
+         "`expected_votes` is so high that all listed nodes and the quorum device together cannot "
+         "gain quorum after a start. That happens if you remove nodes, and leave the line.",
      .remedy = "[Change the file](runbook.md#changes) as the finding advises, so that corosync "
                "expects only votes that exist. Until then, restart no node.",
      .source = "`are_we_quorate` in corosync's `exec/votequorum.c`"},
     {.name = "option_disabled",
      .severity = Severity::warning,
      .find = option_disabled,
-     .finds =
-         "An option is configured, but corosync has turned it off, or will do so at its next "
-         "start. It turns `two_node` off beside `auto_tie_breaker`. It turns `auto_tie_breaker` "
-         "off if `auto_tie_breaker_node` is invalid, or if the number of votes is odd and "
-         "`wait_for_all` is off. An option that you have removed from the file stays in force "
-         "until corosync restarts, so it may still block `two_node` or a quorum device.",
+     .finds = "An option is configured, but corosync has turned it off, or will do so at its next "
+              "start. The finding says why. An option that you have removed from the file stays in "
+              "force until corosync restarts, so it may still block `two_node` or a quorum device.",
      .remedy = "[Change the file](runbook.md#changes) as the finding advises, so that each "
                "configured option is in force.",
      .source = "`votequorum_readconfig` in corosync's `exec/votequorum.c`"},
@@ -173,7 +167,7 @@ constexpr auto table = std::to_array<Check>({
      .finds = "`last_man_standing` is configured without `wait_for_all`, or a node does not have "
               "exactly one vote.",
      .remedy = "[Change the file](runbook.md#changes) as the finding advises, so that the option "
-               "works safely, or goes.",
+               "is safe or off.",
      .source = "votequorum(5)"},
     {.name = "two_node_without_wait_for_all",
      .severity = Severity::info,
@@ -192,12 +186,11 @@ constexpr auto table = std::to_array<Check>({
          "link: by default, LACP may need 90 s to give up a dead port, and [Proxmox VE's HA resets "
          "the nodes before "
          "that](https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_corosync_over_bonds).",
-     .remedy = "[Add a link](runbook.md#changes) on a separate network as the finding advises. It "
-               "says whether you first need the transport `knet`, which takes a restart of the "
-               "whole cluster, or a `name` for each node. Use `pcs cluster link add`, `crm "
-               "corosync link add` in crmsh 5, or [Proxmox VE's "
+     .remedy = "[Add a link](runbook.md#changes) on a separate network. The finding says if that "
+               "needs the transport `knet` and a restart, or a `name` for each node. Use `pcs "
+               "cluster link add`, `crm corosync link add` in crmsh 5, or [Proxmox VE's "
                "guide](https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_redundancy). "
-               "Without these tools, a link is a `ring1_addr` for each node.",
+               "Otherwise give each node a `ring1_addr`.",
      .source = "Proxmox VE Administration Guide, \"Cluster Manager\""},
     {.name = "not_encrypted",
      .severity = Severity::info,

@@ -74,9 +74,10 @@ std::optional<Problem> expected_votes_too_high(const Facts& facts) {
   Facts judged = facts;
   judged.configured = file;
   return Problem{
-      .message = fmt::format("expected_votes is {}, but the cluster has only {}. Once corosync has "
-                             "restarted on all nodes, the quorum does not return.",
-                             rules->expected, all_votes(*file)),
+      .message =
+          fmt::format("expected_votes is {}, but the cluster has only {} {}. Once corosync has "
+                      "restarted on all nodes, the quorum does not return.",
+                      rules->expected, all_votes(*file), all_votes(*file) == 1 ? "vote" : "votes"),
       .advice = advice_on(judged, {steps::remove_expected_votes()}, towards_a_working_device)};
 }
 

@@ -63,7 +63,8 @@ Html configuration_card(const std::optional<checks::Review>& review) {
     return html;
   }
   html << "<section class='configuration card"
-       << (std::ranges::any_of(review->findings, is_unsafe) ? " unsafe" : "")
+       << (!review->caution.empty() || std::ranges::any_of(review->findings, is_unsafe) ? " unsafe"
+                                                                                        : "")
        << "'><h2>Configuration</h2><ul>";
   if (!review->caution.empty()) {
     html << "<li class='warning'>" << icon("warning") << "<div><p class='problem'>"

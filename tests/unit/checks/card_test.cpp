@@ -23,7 +23,7 @@ std::string card_of(const Story& story, const checks::Policy& policy = {}) {
   return configuration_card(review_of(View{story.state(), story.now().steady}, policy)).markup();
 }
 
-TEST(ConfigurationCardTest, StandsOutOnlyForAWarning) {
+TEST(ConfigurationCardTest, StandsOutForAWarningButNotForAdvice) {
   EXPECT_THAT(card_of(misconfigured()), HasSubstr("card unsafe"));
   const std::string advice = card_of(misconfigured(), {.ignored = {"will_not_start"}});
   EXPECT_THAT(advice, HasSubstr("The 2 nodes have one link"));
@@ -55,7 +55,8 @@ TEST(ConfigurationCardTest, AdviceLinksToTheSectionOfTheRunbookThatItNames) {
 TEST(ConfigurationCardTest, BeginsWithWhatAReloadWouldCostAndSaysItOnce) {
   Configured forced = Configured{}.left_with({.members = ids({1}), .expected = 1, .required = 1});
   const auto begins = ::testing::ContainsRegex(
-      "</h2><ul><li class='warning'><svg[^/]*/use></svg><div><p class='problem'>A reload or a "
+      "unsafe'><h2>Configuration</h2><ul><li class='warning'><svg[^/]*/use></svg><div><p "
+      "class='problem'>A reload or a "
       "restart "
       "now ends the quorum");
   EXPECT_THAT(card_of(forced.story()), AllOf(begins, Not(HasSubstr("have found nothing"))));

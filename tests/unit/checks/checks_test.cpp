@@ -195,16 +195,17 @@ std::vector<Case> cases() {
       {"expected_votes_too_low", unlisted().expected(1)},
 
       {"expected_votes_too_high", two().with(two_node).expected(3),
-       "expected_votes is 3, but the cluster has only 2. Once corosync has restarted on all nodes, "
+       "expected_votes is 3, but the cluster has only 2 votes. Once corosync has restarted on all "
+       "nodes, "
        "the quorum does not return. Remove expected_votes."},
-      {"expected_votes_too_high", three().nodes({1}).expected(3), "has only 1."},
-      {"expected_votes_too_high", three().expected(6), "has only 3."},
-      {"expected_votes_too_high", three().expected(4).wait_for_all(true), "has only 3."},
-      {"expected_votes_too_high", two().expected(6).with_device("ffsplit", 1), "has only 3."},
+      {"expected_votes_too_high", three().nodes({1}).expected(3), "has only 1 vote."},
+      {"expected_votes_too_high", three().expected(6), "has only 3 votes."},
+      {"expected_votes_too_high", three().expected(4).wait_for_all(true), "has only 3 votes."},
+      {"expected_votes_too_high", two().expected(6).with_device("ffsplit", 1), "has only 3 votes."},
       {"expected_votes_too_high",
        two().with(two_node).on_disk(
            {.is_parsed = true, .quorum = two().with(two_node).expected(3).quorum}),
-       "has only 2."},
+       "has only 2 votes."},
       {"expected_votes_too_high", two().with(two_node).expected(3).on_disk(
                                       {.is_parsed = true, .quorum = two().with(two_node).quorum})},
       {"expected_votes_too_high", three().expected(4)},
