@@ -184,7 +184,7 @@ Effect effect_of_reload(const Facts& facts, const Members& members, const Quorum
                : Effect::ends;
   }
   // The required votes fall last, and a node hears last what the others now expect.
-  const std::uint64_t on_the_way = std::max<std::uint64_t>(
+  const auto on_the_way = std::max<std::uint64_t>(
       {required, facts.in_force->required,
        staying.nodes() > 1 ? majority_of(facts.in_force->highest_expected) : 0});
   if (staying.fewest() + cast >= on_the_way) {

@@ -208,8 +208,14 @@ Review review_about(const Cluster& cluster, const std::optional<model::Remainder
   return review_of(model::View{story.state(), story.now().steady}, {}).value_or(Review{});
 }
 
-std::vector<Finding> findings_about(const Cluster& cluster) {
-  return review_about(cluster).findings;
+// All nodes are members. Most tests ask about the same clusters.
+const std::vector<Finding>& findings_about(const Cluster& cluster) {
+  static std::map<std::pair<File, Daemon>, std::vector<Finding>> known;
+  const auto [entry, is_new] = known.try_emplace({cluster.file, cluster.daemon});
+  if (is_new) {
+    entry->second = review_about(cluster).findings;
+  }
+  return entry->second;
 }
 
 bool has_split_brain(const Cluster& cluster) {
@@ -476,7 +482,7 @@ TEST(EveryConfigurationTest, FollowingTheAdviceEndsEachSplitBrain) {
   for (const Cluster& first : clusters()) {
     Cluster cluster = first;
     for (int round = 0; round < 6 && is_unsafe(cluster); ++round) {
-      const auto findings = findings_about(cluster);
+      const auto& findings = findings_about(cluster);
       const auto finding =
           start(cluster.file) ? std::ranges::find_if(findings, says_split_brain) : findings.begin();
       if (finding != findings.end()) {
