@@ -31,6 +31,7 @@ if(epoch)
 endif()
 string(TIMESTAMP DATE %Y-%m-%d UTC)
 string(TIMESTAMP CHANGELOG_DATE "%a, %d %b %Y %H:%M:%S +0000" UTC)
+string(TIMESTAMP RPM_DATE "%a %b %d %Y" UTC)
 
 set(security ${PROJECT_SOURCE_DIR}/SECURITY.md)
 if(COROSYNC_EXPORTER_CONTACT)
@@ -44,11 +45,13 @@ else()
   # A Debian package must have an address. Mail cannot be sent to this one (RFC 2606).
   set(CPACK_PACKAGE_CONTACT "No contact address <nobody@corosync-exporter.invalid>")
 endif()
+string(REPLACE % %% rpm_contact "${CPACK_PACKAGE_CONTACT}") # % begins a macro
 
 # ---- What is made for it ------------------------------------------------------------------------
 
 configure_file(${CMAKE_CURRENT_LIST_DIR}/corosync-exporter.8.in ${generated}/corosync-exporter.8.in @ONLY)
 configure_file(${CMAKE_CURRENT_LIST_DIR}/changelog.in ${generated}/changelog @ONLY)
+configure_file(${CMAKE_CURRENT_LIST_DIR}/rpm-changelog.in ${generated}/rpm-changelog @ONLY)
 configure_file(${CMAKE_CURRENT_LIST_DIR}/prepare.cmake.in ${generated}/prepare.cmake @ONLY)
 configure_file(${CMAKE_CURRENT_LIST_DIR}/config.cmake.in ${generated}/config.cmake @ONLY)
 
@@ -205,6 +208,8 @@ set(CPACK_RPM_FILE_NAME RPM-DEFAULT)
 set(CPACK_RPM_PACKAGE_LICENSE "Apache-2.0 AND MIT AND Zlib AND BSD-3-Clause AND BSL-1.0")
 set(CPACK_RPM_PACKAGE_GROUP Unspecified)
 set(CPACK_RPM_PACKAGE_VENDOR "The corosync-exporter authors")
+set(CPACK_RPM_SPEC_MORE_DEFINE "Packager: ${rpm_contact}") # CPack has no variable for it
+set(CPACK_RPM_CHANGELOG_FILE ${generated}/rpm-changelog)
 set(CPACK_PACKAGE_RELOCATABLE OFF)
 set(CPACK_RPM_PACKAGE_REQUIRES "systemd, curl")
 set(CPACK_RPM_USER_FILELIST "%config(noreplace) /etc/default/${package}")

@@ -12,7 +12,7 @@ foreach(library IN ITEMS libquorum.so.5 libvotequorum.so.8 libcmap.so.4)
 endforeach()
 # xz, because the rpm of SLES 15 may not know zstd.
 set(CPACK_RPM_COMPRESSION_TYPE xz)
-set(CPACK_RPM_SPEC_MORE_DEFINE "
+string(APPEND CPACK_RPM_SPEC_MORE_DEFINE "
 %define __os_install_post %{nil}
 %define _build_id_links none
 %define _buildhost localhost
