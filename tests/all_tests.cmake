@@ -96,10 +96,11 @@ add_test(NAME ansible_disturbed COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DI
 add_test(NAME repository_packages COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/repository/long_packages.py)
 set_tests_properties(ansible_playbook ansible_disturbed repository_packages PROPERTIES
   LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 3600)
+add_test(NAME readme_on_bookworm COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/readme/long_install.py bookworm --published)
+add_test(NAME readme_on_trixie COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/readme/long_install.py trixie)
 foreach(suite bookworm trixie)
   add_test(NAME package_on_${suite}
     COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/package/test_package.py ${suite})
-  add_test(NAME readme_on_${suite} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/readme/long_install.py ${suite})
   add_test(NAME neighbours_on_${suite}
     COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/package/test_neighbours.py ${suite})
   add_test(NAME daemons_on_${suite} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/building/long_daemons.py ${suite})

@@ -3,13 +3,16 @@
 """Follows the manual with its own commands, YAML and addresses: from a host without Prometheus to an e-mail, then
 the playbook, and a loss of quorum. The tests build on each other.
 
-The nodes and the monitor are booted systems of SUITE. This machine has the clone.
+The nodes and the monitor are booted systems of SUITE. This machine has the clone, which only makes the package and
+runs the playbook. The other commands on this machine run in an empty directory.
 
-Usage: long_install.py SUITE [--after-trial] [UNITTEST-ARGUMENT...]
+Usage: long_install.py SUITE [--published] [--after-trial] [UNITTEST-ARGUMENT...]
 
+  --published     the node gets the package of the last commit from a site, to whose runbook the rules link
   --after-trial   the monitor has the disabled services that deploy/quickstart --stack and tests/run install
 """
 
+import html
 import mailbox
 import os
 import pathlib
@@ -24,11 +27,14 @@ import textwrap
 import unittest
 import urllib.parse
 
-sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / name) for name in ('harness', 'package', 'ansible')]
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / name)
+                for name in ('harness', 'package', 'ansible', 'repository')]
 
 import certificates
 import machine
+import namespaces
 from network import ADDRESSES, NODES, Network, bare_monitor
+from signed_site import Keyring, Site
 from waiting import wait_until
 
 CONFIG = '/etc/prometheus/prometheus.yml'
@@ -54,6 +60,7 @@ def inline(text, start):
 
 class InstallTest(unittest.TestCase):
     suite = None
+    is_published = False
     is_after_trial = False
 
     @classmethod
@@ -64,7 +71,12 @@ class InstallTest(unittest.TestCase):
         cls.node, cls.monitor = cls.network.machines['node1'], cls.network.monitor
         cls.monitor.path('/etc/apt/sources.list').write_text('deb [trusted=yes] file:/srv ./\n')
         cls.corosyncs = cls.pids()
-        (cls.work / 'deploy').symlink_to(machine.ROOT / 'deploy')
+        cls.clone, cls.desk = machine.ROOT, cls.work / 'desk'
+        cls.desk.mkdir()
+        if cls.is_published:  # a build directory keeps the address of the site
+            cls.clone = cls.work / 'clone'
+            subprocess.run(['git', 'clone', '--quiet', machine.ROOT, cls.clone], check=True)
+        (cls.work / 'deploy').symlink_to(cls.clone / 'deploy')
         (cls.work / 'ssh').write_text(
             ''.join(f'Host {name}\n  HostName {address}\n' for name, address in ADDRESSES.items())
             + f'Host *\n  IdentityFile {cls.network.key}\n  StrictHostKeyChecking accept-new\n'
@@ -77,21 +89,35 @@ class InstallTest(unittest.TestCase):
     def tearDown(self):
         self.assertEqual(self.pids(), self.corosyncs, 'corosync must never be restarted')
 
-    def in_clone(self, commands):
+    def run_in(self, directory, commands):
         """Only scp and Ansible use the network of the machines, and the inventory is outside of the clone."""
         there, work = shlex.join(self.network.prefix), shlex.quote(str(self.work))
         return subprocess.run(
             ['bash', '-ec', f'scp() {{ {there} scp -F {work}/ssh "$@"; }}\n'
              f'ansible-playbook() (cd {work} && {there} ansible-playbook "$@")\n{commands}'],
-            cwd=machine.ROOT, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+            cwd=directory, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
             env=os.environ | {'LC_ALL': 'C.UTF-8', 'ANSIBLE_HOME': f'{self.work}/ansible',
                               'ANSIBLE_SSH_CONTROL_PATH_DIR': f'{self.work}/ansible/ssh',
                               'ANSIBLE_SSH_COMMON_ARGS': f'-F {work}/ssh'})
 
-    def assert_succeeds(self, commands):
-        done = self.in_clone(commands)
+    def assert_succeeds(self, directory, commands):
+        done = self.run_in(directory, commands)
         self.assertEqual(done.returncode, 0, done.stdout)
         return done.stdout
+
+    def install_from_a_site(self):
+        """With the commands of its page. Returns its address."""
+        keyring = Keyring()
+        self.addClassCleanup(keyring.close)
+        key = keyring.new_key('owner')
+        with namespaces.network_of(self.monitor.pid):
+            site = Site(self.work / 'site', keyring, key, ADDRESSES['monitor'])
+        self.addClassCleanup(site.close)
+        self.assert_succeeds(self.clone, f'COROSYNC_EXPORTER_SITE={site.url} deploy/deb')
+        site.add(self.clone / 'build/prometheus-corosync-exporter.deb')
+        commands = re.search('(?s)<h2>Debian.*?<pre>(.*?)</pre>', self.open(site.url))[1]
+        self.node.run('bash', '-ec', html.unescape(commands))
+        return site.url
 
     def add_to_configuration(self, lists):
         """Pastes the entries of each list below the same key."""
@@ -125,7 +151,16 @@ class InstallTest(unittest.TestCase):
                       if target['labels']['job'] == 'corosync')
 
     def test_1_by_hand_up_to_an_email_its_runbook_and_its_end(self):
-        prometheus, build, install, configure, look, *_ = steps(README.partition('\n## One node by hand\n')[2])
+        build, install, prometheus, copy, configure, look, *_ = steps(README.partition('\n## One node by hand\n')[2])
+        if self.is_published:
+            runbook = f'{self.install_from_a_site()}/runbook.html'
+        else:
+            runbook = 'http://monitor:9090/consoles/corosync-runbook.html'
+            self.assert_succeeds(self.clone, block(build, 'sh'))
+            self.node.run('bash', '-ec', block(install, 'sh'))
+        status = block(install, 'sh').splitlines()[-1]
+        wait_until(lambda: 'quorate, 3 members' in self.node.read('bash', '-c', status), 30, status)
+
         self.assertFalse(self.monitor.path('/etc/prometheus').exists())
         if self.is_after_trial:
             self.monitor.run(self.monitor.give(machine.ROOT / 'deploy/packages'), 'page', 'stack')
@@ -134,12 +169,8 @@ class InstallTest(unittest.TestCase):
             self.monitor.run('bash', '-ec', block(prometheus, 'sh'))
         enable, = inline(prometheus, 'systemctl ')
         self.monitor.run('bash', '-ec', enable)
-        self.assert_succeeds(block(build, 'sh'))
 
-        self.node.run('bash', '-ec', block(install, 'sh'))
-        status = block(install, 'sh').splitlines()[-1]
-        wait_until(lambda: 'quorate, 3 members' in self.node.read('bash', '-c', status), 30, status)
-
+        self.assert_succeeds(self.desk, block(copy, 'sh'))
         self.add_to_configuration(block(configure, 'yaml'))
         self.assert_stops_at_a_mistake(block(configure, 'sh'))
         self.monitor.run('rm', '-r', '/etc/prometheus/consoles')  # other builds of Prometheus lack it
@@ -157,6 +188,7 @@ class InstallTest(unittest.TestCase):
         self.assertEqual([alert['labels'][label] for label in ('alertname', 'severity', 'instance', 'cluster')],
                          [name, 'warning', 'node1:10056', 'production'])
         link = alert['annotations']['runbook_url']
+        self.assertEqual(link, f'{runbook}#{name.lower()}')
         self.wait_for_mail(TEAM, f'FIRING.*{name}', 2 * 60)
         self.assertIn(f'<h2 id="{link.partition("#")[2]}">{name}', self.open(link))
         self.open(urllib.parse.urljoin(link, re.search(r'<a href="([^#"]+)"', self.open(link))[1]))  # the way back
@@ -168,10 +200,10 @@ class InstallTest(unittest.TestCase):
     def test_2_the_playbook_stops_at_the_basic_alerts(self):
         (self.work / 'inventory').write_text(block(FLEET, 'ini'))
         self.addCleanup(self.monitor.path(CONFIG).write_text, self.monitor.path(CONFIG).read_text())
-        shutil.copy(machine.ROOT / 'deploy/prometheus/basic.rules.yml', self.monitor.path('/etc/prometheus'))
+        shutil.copy(*self.desk.glob('*/prometheus/basic.rules.yml'), self.monitor.path('/etc/prometheus'))
         self.add_to_configuration('rule_files:\n  - basic.rules.yml\n')
         before = self.monitor.path(CONFIG).read_text()
-        done = self.in_clone(block(FLEET, 'sh'))
+        done = self.run_in(self.clone, block(FLEET, 'sh'))
         self.assertNotEqual(done.returncode, 0, done.stdout)
         self.assertIn(f'line {before.splitlines().index("  - basic.rules.yml") + 1} loads /etc/prometheus/basic.',
                       done.stdout)
@@ -182,11 +214,13 @@ class InstallTest(unittest.TestCase):
         self.monitor.path('/etc/prometheus/basic.rules.yml').write_text('groups: []\n')  # a file of the user's own
         self.add_to_configuration('rule_files:\n  - basic.rules.yml\n')
         self.monitor.run('chmod', '750', '/etc/prometheus/consoles')  # as curl --create-dirs makes it
-        self.assertIn('The alerts link to http://monitor:9090/consoles/', self.assert_succeeds(block(FLEET, 'sh')))
+        note, rules = (('loads your own copy of the rules', '/etc/prometheus') if self.is_published else
+                       ('The alerts link to http://monitor:9090/consoles/', '/etc/prometheus/corosync'))
+        self.assertIn(note, self.assert_succeeds(self.clone, block(FLEET, 'sh')))
         wait_until(lambda: self.health() == [(f'{name}:10056', 'production', 'up') for name in NODES], 60,
                    'Prometheus scrapes each node once')
         self.assertEqual({group['file'] for group in self.network.prometheus('rules')['groups']},
-                         {f'/etc/prometheus/corosync/corosync.{name}.rules.yml' for name in ('recording', 'alerts')})
+                         {f'{rules}/corosync.{name}.rules.yml' for name in ('recording', 'alerts')})
         self.assertEqual(self.firing(), [])
 
     def start_mail_server(self, host, port, user, password):
@@ -215,7 +249,7 @@ class InstallTest(unittest.TestCase):
 
         self.monitor.run('bash', '-ec', block(install, 'sh'))
         self.assertEqual(wait_until(self.sockets_of_alertmanager, 30, 'Alertmanager listens'), ['127.0.0.1:9093'])
-        self.assert_succeeds(block(copy, 'sh'))
+        self.assert_succeeds(self.desk, block(copy, 'sh'))
         file = self.monitor.path(*inline(edit, '/etc/'))
         file.write_text(re.sub(r'(?m)^receivers:\n( .*\n)+', lambda _: lines, file.read_text()))
         self.assert_stops_at_a_mistake(block(reload, 'sh'))
@@ -243,8 +277,7 @@ if __name__ == '__main__':
         print(f'skipped: {reason}')
         sys.exit(77)
     InstallTest.suite = sys.argv.pop(1)
-    if '--after-trial' in sys.argv:
-        sys.argv.remove('--after-trial')
-        InstallTest.is_after_trial = True
+    InstallTest.is_published, InstallTest.is_after_trial = '--published' in sys.argv, '--after-trial' in sys.argv
+    sys.argv = [word for word in sys.argv if word not in ('--published', '--after-trial')]
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # also end the machines
     unittest.main()
