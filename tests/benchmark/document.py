@@ -11,7 +11,7 @@ import re
 import textwrap
 
 WIDTH = 130
-_ORIGIN = re.compile(r'^Measured on \d{4}-\d\d-\d\d with version .+$', re.MULTILINE)
+_ORIGIN = re.compile(r'^Measured on \d{4}-\d\d-\d\d with (?:version|a build before) .+$', re.MULTILINE)
 
 
 @dataclasses.dataclass(frozen=True)
@@ -24,17 +24,17 @@ class Origin:
     def now(repository):
         # Not the commit, because a reader of the package cannot look that up.
         version = re.search(r'project\([^)]*VERSION (\d[.\d]*)', (repository / 'CMakeLists.txt').read_text())[1]
-        if f'## {version} (unreleased)' in (repository / 'CHANGELOG.md').read_text():
-            version += ' (unreleased)'
+        # The words go into the package, so they must stay true after the release.
+        is_released = f'## {version} (unreleased)' not in (repository / 'CHANGELOG.md').read_text()
         processor = re.search(r'^model name\s*: (.*)|\Z', pathlib.Path('/proc/cpuinfo').read_text(), re.MULTILINE)[1]
         return Origin(
             f'{datetime.datetime.now(datetime.timezone.utc):%Y-%m-%d}',
-            version,
+            f'version {version}' if is_released else f'a build before {version}',
             f"{os.cpu_count()} cores ({processor or 'unknown processor'}) with Linux "
             + '.'.join(os.uname().release.split('.')[:2]))
 
     def __str__(self):
-        return f'Measured on {self.date} with version {self.version}, on {self.machine}.'
+        return f'Measured on {self.date} with {self.version}, on {self.machine}.'
 
 
 def section(title, text):
