@@ -26,6 +26,7 @@ case "$1 $2" in
 esac
 '''
 DOCKER = '#!/bin/sh\necho "$*"\n'
+HOMEPAGE = 'https://example.com/Owner/exporter'
 SITE = 'https://example.com/site'
 VERSION = '1.0.0'
 
@@ -57,6 +58,15 @@ class PublishTest(unittest.TestCase):
         self.assertIn('was left out', notes)
         self.assertIn(f'](https://example.com/Owner/exporter/blob/v{VERSION}/docs/', notes)
         self.assertTrue(list(self.work.glob(f'releases/v{VERSION}/*.deb')))
+
+    def test_the_notes_name_the_image_and_link_to_the_table_for_an_upgrade(self):
+        notes = self.release(VERSION)
+        image = self.publish('image', f'v{VERSION}', self.work).split()[-1]
+        self.assertIn(f'for amd64: `{image}`', notes)
+        self.assertIn(f'`{image.partition("/")[0]}/', (ROOT / 'docs/container.md').read_text())
+        self.assertIn(f']({HOMEPAGE}/blob/v{VERSION}/CHANGELOG.md#notes-for-an-upgrade-to-100)', notes)
+        self.assertIn('\n### Notes for an upgrade to 1.0.0\n', (ROOT / 'CHANGELOG.md').read_text())
+        self.assertNotRegex(notes, r'(?m)^\||\]\((?!https://)', 'a table, or a link that leads nowhere from there')
 
     def test_with_a_key_the_site_must_exist_and_have_https(self):
         with self.assertRaisesRegex(AssertionError, 'choose the source'):
@@ -95,6 +105,14 @@ class PublishTest(unittest.TestCase):
         index = (site.directory / 'apt/dists/stable/main/binary-amd64/Packages').read_text()
         self.assertEqual(re.findall(r'Version: (.*)', index), ['1.0.0', '1.1.0'])
         self.assertIn(f'URIs: {site.url}/apt\n', (site.directory / 'corosync-exporter.sources').read_text())
+
+    def test_the_page_of_the_site_ends_with_a_link_to_the_next_step(self):
+        site = self.serve()
+        self.release(VERSION)
+        self.deploy(site)
+        link, heading = re.findall(r'<a href="(.*?)">(.*?)</a>', (site.directory / 'index.html').read_text())[-1]
+        self.assertEqual(link, f'{HOMEPAGE}#{heading.lower().replace(" ", "-")}')
+        self.assertIn(f'# {heading}\n', (ROOT / 'README.md').read_text())
 
     def test_without_the_published_rpms_there_is_no_new_site(self):
         site = self.serve()

@@ -9,6 +9,7 @@ import shutil
 import sys
 import tempfile
 import unittest
+from unittest import mock
 
 import small_packages
 from signed_site import ROOT, TOOLS, Keyring, Site, run
@@ -136,6 +137,14 @@ class RepositoryTest(unittest.TestCase):
             with self.subTest(reason), self.assertRaisesRegex(AssertionError, reason):
                 self.site.add(*self.first)
         self.assertEqual(self.site.files(), before)
+
+    def test_without_a_home_page_the_next_step_is_in_the_manual_of_the_package(self):
+        self.assertIn('/usr/share/doc/prometheus-corosync-exporter/README.md', self.site.files()['index.html'].decode())
+
+    def test_a_home_page_that_is_no_address_is_refused(self):
+        self.enterContext(mock.patch.dict(self.keyring.environment, COROSYNC_EXPORTER_HOMEPAGE='https://a"><b>'))
+        with self.assertRaisesRegex(AssertionError, 'COROSYNC_EXPORTER_HOMEPAGE needs an address'):
+            self.site.add(*self.first)
 
     def test_another_site_stays(self):
         for name in ('index.html', 'apt/dists/stable/Release'):
