@@ -35,6 +35,11 @@ class WorkflowsTest(unittest.TestCase):
         self.assertIn({'run': '.ci/run'}, job['steps'])
         self.assertFalse({'if', 'continue-on-error'} & set(job))
 
+    def test_the_container_gets_its_loop_devices_before_the_tests(self):
+        job, = jobs_of(TEST).values()
+        before = job['steps'][:job['steps'].index({'run': '.ci/run'})]
+        self.assertIn('mknod "/dev/loop', ''.join(step.get('run', '') for step in before))
+
     def test_each_job_that_may_publish_waits_for_the_tests(self):
         jobs = jobs_of('.github/workflows/release.yml')
         self.assertEqual({name: waits_for_the_tests(jobs, name) for name, job in jobs.items()
