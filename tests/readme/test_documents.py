@@ -58,8 +58,35 @@ class DocumentsTest(unittest.TestCase):
         self.assertEqual([f'{name}: {each[0]}' for name, each in found if not each[1]], [])
 
 
+class FirstReleaseTest(unittest.TestCase):
+    """The owner's command in HACKING.md, on a copy of the manual. It changes nothing once the owner has run it."""
+
+    @classmethod
+    def setUpClass(cls):
+        work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.before = {name: (ROOT / name).read_text() for name in documents()}
+        command, = re.findall(r'(?s)```sh\s+(sed .*?)```', cls.before.pop('HACKING.md'))
+        for name, text in cls.before.items():
+            (work / name).parent.mkdir(parents=True, exist_ok=True)
+            (work / name).write_text(text)
+        subprocess.run(['bash', '-ec', command], cwd=work, check=True)
+        cls.after = {name: (work / name).read_text() for name in cls.before}
+
+    def pages_with(self, words):
+        return {name for name, text in self.after.items() if re.search(words, text)}
+
+    def test_no_page_stays_that_the_release_makes_untrue(self):
+        self.assertEqual(self.pages_with(r'published yet|OWNER|REPOSITORY'), set())
+        self.assertLessEqual(self.pages_with('unreleased'), {'CHANGELOG.md'})
+
+    def test_the_steps_and_their_commands_stay_as_other_tests_read_them(self):
+        parts = re.compile(r'(?ms)^\d+\. |```.*?```')
+        for name, text in self.before.items():
+            self.assertEqual(parts.findall(self.after[name]), parts.findall(text), name)
+
+
 class ReadableFilesTest(unittest.TestCase):
-    """Step 4 of the README up to its reload, with a strict umask. long_install.py runs all of it."""
+    """Step 5 of the README up to its reload, with a strict umask. long_install.py runs all of it."""
 
     def readable_after(self, ours, own):
         commands, = re.findall(r'(?s)cd /etc/prometheus &&(.*?)&&\s+promtool', (ROOT / 'README.md').read_text())
