@@ -115,7 +115,7 @@ class InstallTest(unittest.TestCase):
         self.addClassCleanup(site.close)
         self.assert_succeeds(self.clone, f'COROSYNC_EXPORTER_SITE={site.url} deploy/deb')
         site.add(self.clone / 'build/prometheus-corosync-exporter.deb')
-        commands = re.search('(?s)<h2>Debian.*?<pre>(.*?)</pre>', self.open(site.url))[1]
+        commands = re.search('(?s)<h2>Debian.*?<pre>(.*?)</pre>', (site.directory / 'index.html').read_text())[1]
         self.node.run('bash', '-ec', html.unescape(commands))
         return site.url
 
