@@ -66,7 +66,7 @@ bool ClientSockets::see_all(const std::vector<kernel::UnixSocket>& sockets,
                      ? known->second
                      : Connection{.service = client->second, .started_by = started_by};
     see(socket.inode, socket.unread, now);
-    if (socket.unread > 0 && !connection.still) {
+    if (connection.unread > 0 && !connection.still) {
       connection.still = Duration::zero();
     }
   }
@@ -89,6 +89,11 @@ void ClientSockets::see(kernel::Inode inode, std::optional<std::uint32_t> unread
     return;
   }
   Connection& connection = connections_.at(inode);
+  // corosync-quorumtool -m always leaves the last message of votequorum unread (monitor_status).
+  // Each new membership sends two. A datagram socket does not show how many wait.
+  if (connection.service == "votequorum" && (*unread == 1 || !shows_reads_)) {
+    unread = 0;
+  }
   const std::uint32_t before = std::exchange(connection.unread, *unread);
   const Duration passed = now - std::exchange(connection.seen, now);
   if (before == 0 || *unread == 0) {

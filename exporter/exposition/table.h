@@ -529,7 +529,8 @@ inline constexpr auto totem_table = std::to_array<Description>({
      .labels = "service",
      .lifetime = Lifetime::reading,
      .help = "The longest time for which a client has read none of the messages that wait for it.",
-     .more = "As far as observed; 0 while all read. Absent with `qb_ipc_type: socket`."},
+     .more = "As far as observed; 0 while all read. One message of votequorum does not count. "
+             "Absent with `qb_ipc_type: socket`."},
 });
 
 inline constexpr auto record_table = std::to_array<Description>({

@@ -11,7 +11,9 @@ import sys
 sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
+import clients
 from qdevice import CONF, SYNC_TIMEOUT_SECONDS, TOOLS, VOTE_SECONDS, Qdevice
+from waiting import wait_until
 
 OFTEN = '--corosync.poll-interval=1s'
 
@@ -84,6 +86,14 @@ class QdeviceTest(case.ClusterCase):
         self.device.start(1)
         page = self._wait_for_vote(exporter, 1)
         self.assertEqual(page.value('corosync_qdevice_alive', node_id='1'), 1)
+
+    def test_a_frozen_device_is_a_stuck_client_after_a_change_of_the_membership(self):
+        exporter = self.start_connected_exporter(1, OFTEN)
+        self.addCleanup(self.device.kill, 1)
+        self.device.freeze(1)
+        self.lab.stop(2)
+        warning, = wait_until(lambda: clients.warnings(exporter), case.READ_SECONDS, 'the page warns')
+        self.assertIn('a client of votequorum', warning)
 
     def test_the_devices_vote_keeps_quorum_for_the_remaining_node(self):
         exporter = self.start_connected_exporter(1, OFTEN)

@@ -21,12 +21,12 @@ class ClientSocketsTest : public ::testing::Test {
  protected:
   using Queue = std::function<std::uint32_t(Duration)>;
 
-  static std::vector<kernel::UnixSocket> machine(std::uint32_t unread,
-                                                 const std::string& path = "") {
+  [[nodiscard]] std::vector<kernel::UnixSocket> machine(std::uint32_t unread,
+                                                        const std::string& path = "") const {
     return {{.inode = 1, .kind = Kind::listening, .name = path + "quorum"},
             {.inode = 2, .kind = Kind::listening, .name = path + "cpg"},
-            {.inode = 10, .name = path + "cpg", .peer = client},
-            {.inode = client, .peer = 10, .unread = unread},
+            {.inode = 10, .name = path + service, .peer = client},
+            {.inode = client, .kind = kind, .name = own_name, .peer = 10, .unread = unread},
             {.inode = 20, .name = path + "quorum", .peer = own},
             {.inode = own, .peer = 20, .unread = 5},
             {.inode = 30, .name = "/tmp/cpg", .peer = 31},
@@ -50,6 +50,9 @@ class ClientSocketsTest : public ::testing::Test {
 
   static std::uint32_t one_message(Duration /*time*/) { return 1; }
 
+  std::string service = "cpg";
+  Kind kind = Kind::stream;  // of the client's socket
+  std::string own_name;
   ClientSockets sockets;
   SteadyTime begin{1h};
   Duration passed{};
@@ -89,6 +92,38 @@ TEST_F(ClientSocketsTest, OneMessageThatWaitsFourSecondsShowsAStuckClient) {
   watch([](Duration) { return 0; }, 5s);
   EXPECT_EQ(sockets.clients().services.at("cpg").unread_for, 0s);
   EXPECT_FALSE(sockets.clients().is_one_behind);
+}
+
+TEST_F(ClientSocketsTest, OneMessageOfVotequorumDoesNotCountButTwoDo) {
+  service = "votequorum";
+  EXPECT_EQ(watch(one_message, 1min), 0);
+  EXPECT_FALSE(was_stuck);
+  EXPECT_FALSE(sockets.clients().is_one_behind);
+  EXPECT_EQ(sockets.clients().services.at(service), (model::Clients::Service{.connections = 1}));
+  watch([](Duration) { return 2; }, 4010ms);
+  EXPECT_EQ(sockets.clients().stuck.at(client).service, service);
+  watch(one_message, 5s);
+  EXPECT_TRUE(sockets.clients().stuck.empty());
+  EXPECT_FALSE(sockets.clients().is_one_behind);
+}
+
+TEST_F(ClientSocketsTest, OneMessageOfEachOtherServiceCounts) {
+  for (const char* const other : {"cfg", "cmap", "cpg", "quorum"}) {
+    service = other;
+    sockets = {};
+    watch(one_message, 5s);
+    EXPECT_EQ(sockets.clients().stuck.at(client).service, other);
+  }
+}
+
+TEST_F(ClientSocketsTest, ADatagramOfVotequorumPutsNoClientBehind) {
+  kind = Kind::datagram;
+  for (const std::string of : {"cpg", "votequorum"}) {
+    own_name = "qb-1-2-3-" + of + "-event";
+    sockets = {};
+    watch([](Duration) { return 80; }, 5s);
+    EXPECT_EQ(sockets.clients().is_one_behind, of == "cpg");
+  }
 }
 
 TEST_F(ClientSocketsTest, AClientThatReadsHalfAsFastAsItShouldIsBehindAndNotStuck) {
