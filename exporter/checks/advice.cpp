@@ -163,12 +163,10 @@ struct Precautions {
   bool operator==(const Precautions&) const = default;
 };
 
-// Also takes each step on `file`, which may differ from what corosync has loaded.
-Precautions precautions(const Facts& facts, const Step& choice, Goal goal, QuorumSection& file) {
+// Takes the choice and each further step on `changed`.
+Precautions precautions(const Facts& facts, const Step& choice, Goal goal, QuorumSection& changed) {
   constexpr std::size_t most = 12;  // more than any file needs
-  QuorumSection changed = *facts.configured;
   choice.change(changed);
-  choice.change(file);
   Precautions all{.needs_restart = choice.needs_restart};
   while (all.words.size() < most) {
     const auto for_the_goal = goal != nullptr ? goal(changed) : std::nullopt;
@@ -177,7 +175,6 @@ Precautions precautions(const Facts& facts, const Step& choice, Goal goal, Quoru
       break;
     }
     step->change(changed);
-    step->change(file);
     all.words.push_back(step->words);
     all.needs_restart = all.needs_restart || step->needs_restart;
     all.is_for_the_goal = all.is_for_the_goal || for_the_goal;
@@ -195,6 +192,36 @@ std::string sentence_of(const std::vector<std::string>& choices) {
   }
   text.front() = static_cast<char>(text.front() - 'a' + 'A');
   return text + ".";
+}
+
+Advice mildest_of(const Facts& facts, const std::vector<Step>& choices, Goal goal) {
+  std::vector<std::string> best;
+  std::vector<QuorumSection> files;
+  Precautions fewest;
+  for (const Step& choice : choices) {
+    QuorumSection file = *next_section(facts);
+    auto more = precautions(facts, choice, goal, file);
+    if (best.empty() || more.effort() < fewest.effort()) {
+      best = {choice.words};
+      files = {std::move(file)};
+      fewest = std::move(more);
+    } else if (more == fewest) {
+      best.push_back(choice.words);
+      files.push_back(std::move(file));
+    }
+  }
+  std::string change = sentence_of(best);
+  if (!fewest.words.empty()) {
+    change += fmt::format(" {} {}.", fewest.is_for_the_goal ? "Also" : "To be safe, also",
+                          fmt::join(fewest.words, ", and "));
+  }
+  if (std::ranges::count(best, steps::add_device().words) > 0 ||
+      std::ranges::count(best, steps::remove_device().words) > 0) {
+    change += fmt::format(" {}", caution_for_a_device);
+  }
+  return {.change = change,
+          .apply = fewest.needs_restart ? apply_by_restart(facts) : Apply{},
+          .files = std::move(files)};
 }
 
 }  // namespace
@@ -262,33 +289,12 @@ std::optional<Step> towards_no_disabled_option(const QuorumSection& section) {
 }
 
 Advice advice_on(const Facts& facts, const std::vector<Step>& choices, Goal goal) {
-  std::vector<std::string> best;
-  std::vector<QuorumSection> files;
-  Precautions fewest;
-  for (const Step& choice : choices) {
-    QuorumSection file = *next_section(facts);
-    auto more = precautions(facts, choice, goal, file);
-    if (best.empty() || more.effort() < fewest.effort()) {
-      best = {choice.words};
-      files = {std::move(file)};
-      fewest = std::move(more);
-    } else if (more == fewest) {
-      best.push_back(choice.words);
-      files.push_back(std::move(file));
-    }
+  if (*next_section(facts) == *facts.configured) {
+    return mildest_of(facts, choices, goal);
   }
-  std::string change = sentence_of(best);
-  if (!fewest.words.empty()) {
-    change += fmt::format(" {} {}.", fewest.is_for_the_goal ? "Also" : "To be safe, also",
-                          fmt::join(fewest.words, ", and "));
-  }
-  if (std::ranges::count(best, steps::add_device().words) > 0 ||
-      std::ranges::count(best, steps::remove_device().words) > 0) {
-    change += fmt::format(" {}", caution_for_a_device);
-  }
-  return {.change = change,
-          .apply = fewest.needs_restart ? apply_by_restart(facts) : Apply{},
-          .files = std::move(files)};
+  const Step nothing{"corosync has not loaded the edited file yet, which may already correct this",
+                     [](QuorumSection&) {}};
+  return mildest_of(facts, {nothing}, nullptr);
 }
 
 }  // namespace corosync_exporter::checks

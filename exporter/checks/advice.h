@@ -56,7 +56,9 @@ using Goal = std::optional<Step> (*)(const QuorumSection&);
 
 // Offers the mildest of the `choices`, and names what else must change so that corosync starts, the
 // whole cluster has quorum, and no split brain is possible. Give a `goal` if a choice alone may not
-// end the finding. REQUIRES: facts.configured, and at least one choice.
+// end the finding. The choices fit only what corosync has loaded, so while the file has other votes
+// or options, it names only what that file needs to be safe.
+// REQUIRES: facts.configured, and at least one choice.
 [[nodiscard]] Advice advice_on(const Facts& facts, const std::vector<Step>& choices,
                                Goal goal = nullptr);
 

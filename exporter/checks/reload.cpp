@@ -82,10 +82,13 @@ Staying members_in(const QuorumSection& loaded, const Members& members, const Qu
 }
 
 // The expected votes and the device. Only a start turns the tracking on or off.
-Rules votes_after_reload(const model::QuorumRules& in_force, QuorumSection file) {
+Rules votes_after_reload(const Facts& facts, QuorumSection file) {
   file.expected_votes_tracking = false;
+  if (file.has_device && !file.device_votes && refusal_of_device_votes(file)) {
+    file.device_votes = facts.in_force->qdevice;  // corosync cannot calculate new ones
+  }
   Rules rules = rules_in_force(file, {});
-  rules.expected = in_force.tracked_expected.value_or(rules.expected);
+  rules.expected = facts.view.quorum_rules().value().tracked_expected.value_or(rules.expected);
   return rules;
 }
 
@@ -125,11 +128,12 @@ Reloaded options_after_reload(const Facts& facts, const QuorumSection& file) {
   const bool breaks_ties = has_tie_breaker && (waits || listed_votes(file) % 2 == 0);
   // If two_node is loaded and off, the tie breaker of an earlier file may be the cause.
   const bool blocks_two_node = has_tie_breaker || (loaded.two_node && !loaded.has_device);
-  return {
-      .wait_for_all = waits,
-      .auto_tie_breaker = breaks_ties,
-      .two_node = file.two_node && (in_force.two_node || !blocks_two_node),
-      .accepts_device = !breaks_ties && !in_force.last_man_standing && !in_force.allow_downscale};
+  return {.wait_for_all = waits,
+          .auto_tie_breaker = breaks_ties,
+          .two_node = file.two_node && (in_force.two_node || !blocks_two_node),
+          .accepts_device = !breaks_ties && !in_force.last_man_standing &&
+                            !in_force.allow_downscale &&
+                            !(file.has_device && refusal_of_device_votes(file))};
 }
 
 bool reload_costs_quorum(const Facts& facts, const QuorumSection& changed) {
@@ -163,7 +167,7 @@ std::optional<Members> quorate_members(const Facts& facts) {
 
 Effect effect_of_reload(const Facts& facts, const Members& members, const QuorumSection& file) {
   const Reloaded options = options_after_reload(facts, file);
-  const Rules rules = votes_after_reload(facts.view.quorum_rules().value(), file);
+  const Rules rules = votes_after_reload(facts, file);
   const Staying staying = members_in(*facts.configured, members, file);
   const std::uint64_t cast = members.have_device_vote && options.accepts_device
                                  ? device_votes_for(rules, staying.after())

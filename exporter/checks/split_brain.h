@@ -25,6 +25,7 @@ struct QuorumSection : model::QuorumOptions {
   bool is_ffsplit = false;               // the algorithm of the device
   std::vector<std::size_t> lowest_id{};  // `tie_breakers` with auto_tie_breaker_node: lowest
   std::vector<std::optional<model::NodeId>> ids{};  // in the order of `node_votes`
+  bool operator==(const QuorumSection&) const = default;
 };
 
 // The options with which a node runs, after votequorum has turned off those that conflict.

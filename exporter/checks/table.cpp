@@ -15,7 +15,9 @@ constexpr auto table = std::to_array<Check>({
      .find = will_not_start,
      .finds = "Corosync will refuse corosync.conf at its next start. The finding names the wrong "
               "line, a name without a fitting address, or a conflict between options, usually with "
-              "[a quorum device](runbook.md#devices). A reload only logs such a conflict.",
+              "[a quorum device](runbook.md#devices). A reload with such a conflict can end "
+              "corosync-qdevice, and so the quorum. Then undo the change, reload, and start "
+              "corosync-qdevice.",
      .remedy =
          "[Correct the file](runbook.md#changes) or the name as the finding advises, and keep "
          "corosync running until then. Meanwhile no finding advises a reload or a restart. If the "

@@ -17,21 +17,6 @@ bool is_tie_breaker_unsafe(const QuorumOptions& options) {
          listed_votes(options) % 2 == 1 && !waits_for_all(options);
 }
 
-std::optional<Refusal> refusal_of_device_votes(const QuorumOptions& options) {
-  constexpr std::int64_t least_of_the_nodes = 2;
-  if (options.expected_votes && !options.device_votes) {
-    return Refusal::expected_votes_without_device_votes;
-  }
-  if (!options.device_votes && listed_votes(options) != options.node_votes.size()) {
-    return Refusal::weighted_nodes_without_device_votes;
-  }
-  if (options.expected_votes && options.device_votes && *options.device_votes > 0 &&
-      std::int64_t{*options.expected_votes} - *options.device_votes < least_of_the_nodes) {
-    return Refusal::too_many_device_votes;
-  }
-  return std::nullopt;
-}
-
 }  // namespace
 
 std::uint64_t listed_votes(const QuorumOptions& options) {
@@ -68,6 +53,21 @@ bool starts_with_two_node(const QuorumOptions& options) {
 
 bool starts_with_tie_breaker(const QuorumOptions& options) {
   return asks_for_tie_breaker(options) && !is_tie_breaker_unsafe(options);
+}
+
+std::optional<Refusal> refusal_of_device_votes(const QuorumOptions& options) {
+  constexpr std::int64_t least_of_the_nodes = 2;
+  if (options.expected_votes && !options.device_votes) {
+    return Refusal::expected_votes_without_device_votes;
+  }
+  if (!options.device_votes && listed_votes(options) != options.node_votes.size()) {
+    return Refusal::weighted_nodes_without_device_votes;
+  }
+  if (options.expected_votes && options.device_votes && *options.device_votes > 0 &&
+      std::int64_t{*options.expected_votes} - *options.device_votes < least_of_the_nodes) {
+    return Refusal::too_many_device_votes;
+  }
+  return std::nullopt;
 }
 
 std::optional<Refusal> refusal_at_start(const QuorumOptions& options) {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // corosync.conf as corosync last loaded it, and what votequorum makes of it at its next start.
 //
-// A reload applies only some options and only logs conflicts between them. A start applies all
-// options, and ends corosync at most conflicts. The functions follow votequorum_readconfig in
-// exec/votequorum.c, whose rules are the same from corosync 2.4.6 to 3.1.10.
+// A reload applies only some options, and at a conflict turns one of them or the device off. A
+// start applies all options, and ends corosync at most conflicts. The functions follow
+// votequorum_readconfig in exec/votequorum.c, whose rules are the same from 2.4.6 to 3.1.10.
 //
 // Pure functions on plain values.
 #pragma once
@@ -113,6 +113,8 @@ enum class Refusal {
 };
 // Empty if votequorum accepts the options.
 [[nodiscard]] std::optional<Refusal> refusal_at_start(const QuorumOptions& options);
+// The last three of them. A reload turns the device off for these. REQUIRES: there is a device.
+[[nodiscard]] std::optional<Refusal> refusal_of_device_votes(const QuorumOptions& options);
 // A clause that can follow "because", such as "two_node and a quorum device are both configured".
 [[nodiscard]] std::string_view reason_of(Refusal refusal);
 

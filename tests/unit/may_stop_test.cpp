@@ -315,6 +315,15 @@ TEST(MayStopTest, AFailingDiskIsANoteOnlyIfItsNodeRemains) {
   EXPECT_THAT(notes({"node2", "node1"}, true), IsEmpty());
 }
 
+TEST(MayStopTest, WhatTheNextStartWouldDoIsANoteOnlyIfThisNodeStops) {
+  const Story story =
+      Seen{3, 3}.story().then(NextStartRead{NextStart{.error = FileError{.reason = "a typo"}}});
+  const SteadyTime now = story.now().steady;
+  const View view{story.state(), now};
+  EXPECT_THAT(in_words(concerns_about(view, {"node1"}, now)), ElementsAre(HasSubstr("a typo")));
+  EXPECT_THAT(in_words(concerns_about(view, {"node2"}, now)), IsEmpty());
+}
+
 TEST(MayStopTest, AHostNameThatFitsAnotherEntryIsANote) {
   NextStart next{.is_parsed = true,
                  .nodes = {{.id = id(2), .name = "db.west.example"},

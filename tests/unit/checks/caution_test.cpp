@@ -147,6 +147,47 @@ TEST(CautionTest, MasterWinsNeedsNoMajority) {
   EXPECT_EQ(caution(of(4).with_device("lms", 1).left_with(left)), "");
 }
 
+TEST(CautionTest, NoAdviceIsPutOnTopOfAnEdit) {
+  const std::string wait =
+      "Corosync has not loaded the edited file yet, which may already correct this.";
+  const Configured two_node = of(3).with(&QuorumOptions::two_node);
+  const Remainder one{.members = ids({1}), .expected = 3, .required = 1};
+  const Remainder three_of_four{.members = ids({1, 2, 3}), .expected = 4, .required = 3};
+  EXPECT_EQ(advice(edited(of(2), of(3)), "no_fault_tolerance"), wait);
+  EXPECT_EQ(advice(edited(of(2).left_with(alone), of(1)), "no_fault_tolerance"), wait);
+  EXPECT_EQ(advice(edited(of(4).left_with(three_of_four), of(5)), "even_votes"), wait);
+  EXPECT_EQ(
+      advice(edited(Configured{two_node}.left_with(one), of(2).with(&QuorumOptions::two_node)),
+             "two_node_with_more_nodes"),
+      wait);
+  EXPECT_THAT(advice(edited(of(2), of(2)), "no_fault_tolerance"), StartsWith("Add a node"));
+  EXPECT_THAT(advice(edited(of(2), of(4)), "no_fault_tolerance"), StartsWith("A reload now ends"));
+  EXPECT_EQ(advice(edited(of(2), two_node), "no_fault_tolerance"),
+            wait + " To be safe, also remove two_node.");
+}
+
+TEST(CautionTest, AConflictAboutItsVotesEndsTheDevice) {
+  const Configured pair = of(2).with_device("ffsplit", 1);
+  const Configured one = Configured{pair}.left_with(
+      {.members = ids({1}), .expected = 3, .required = 2, .has_device_vote = true});
+  for (const std::uint32_t expected : {1U, 2U}) {
+    const Configured file = Configured{pair}.expected(expected);
+    EXPECT_THAT(caution(edited(one, file)),
+                AllOf(StartsWith("A reload now ends"), HasSubstr("or delete expected_votes")));
+    EXPECT_EQ(caution(edited(pair, file)), "");
+    EXPECT_THAT(caution(edited(Configured{file}.left_with(alone), pair)),
+                Not(HasSubstr("restore the vote")));
+  }
+  EXPECT_EQ(caution(edited(one, Configured{pair}.expected(3))), "");
+}
+
+TEST(CautionTest, CorosyncStillExpectsTheVotesOfADeviceThatItEnds) {
+  const Configured file = of(3).with_device("lms", {});
+  const Configured two = Configured{file}.left_with(
+      {.members = ids({1, 2}), .expected = 5, .required = 3, .has_device_vote = true});
+  EXPECT_THAT(caution(edited(two, Configured{file}.expected(3))), StartsWith("A reload now ends"));
+}
+
 TEST(CautionTest, NeedsNoNodeList) {
   Configured cluster = of(3).expected(3).left_with(alone);
   cluster.quorum.lists_this_node = false;
