@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Each way in which a cluster has quorum with fewer votes than its file expects: what the card "Configuration" says
-about a reload, and what corosync then does. Also the runbook's way from two_node to a quorum device."""
+about a reload, and what corosync then does. Also the runbook's way to a quorum device."""
 
 import html
 import pathlib
@@ -50,7 +50,8 @@ class ReloadCase(case.ClusterCase):
     def assert_card_begins(self, pattern):
         """The card is also silent while it lacks facts. The metric of may-stop needs the same ones."""
         def begins():
-            self.assertIn('corosync_quorate_without_node', self.exporter.page().families())
+            if pattern == SILENT:
+                self.assertIn('corosync_quorate_without_node', self.exporter.page().families())
             first = re.search(r"<h2>Configuration</h2><ul>\s*<li class='warning'>.*?<p class='problem'>(.*?)</p>",
                               self.exporter.get('/').body)
             is_caution = first and first[1].startswith('A re')
@@ -177,6 +178,23 @@ class FileOfTheStart(ReloadCase):
         self.assert_reload_ends(self.lab.conf())
 
 
+class PlainPair(ReloadCase):
+    NODES = 2
+
+    def test_no_finding_puts_its_change_on_top_of_an_edit(self):
+        def assert_keeps(conf):
+            self.edit(conf, SILENT)
+            self.assertRegex(self.advice('no_fault_tolerance'), '^Corosync has not loaded [^.]*.$')
+            self.assertEqual(self.verdicts_of_reload(), [])
+        assert_keeps(corosync_conf(3))
+        self.lab.reload(self.lab.conf())
+        wait_until(lambda: self.advice('no_fault_tolerance').startswith('Add a node'), case.READ_SECONDS,
+                   'the advice is back')
+        self.stop(2)
+        self.force(1)
+        assert_keeps(corosync_conf(1))
+
+
 class TieBreaker(ReloadCase):
     NODES = 4
     CONF = {'quorum': {'auto_tie_breaker': 1}}
@@ -235,8 +253,63 @@ class MasterWins(DeviceCase):
         self.exporter.wait_for('corosync_quorate', 0)
 
 
-class TwoNode(DeviceCase):
+class ConflictWithFfsplit(DeviceCase):
     NODES = 2
+    CONF = {'device': qdevice.CONF}
+    CONFLICT = {'quorum': {'expected_votes': 2}}
+
+    def test_a_reload_ends_the_device_and_the_quorum_and_there_is_a_way_back(self):
+        self.device.start_voting()
+        self.stop(self.NODES)
+        self.edit(self.lab.conf(**self.CONFLICT), 'A reload now ends the quorum.* or delete expected_votes in the same')
+        self.verdicts_of_reload()
+        self.exporter.wait_for('corosync_quorate', 0, qdevice.VOTE_SECONDS)
+        self.lab.reload(self.lab.conf())
+        self.device.start_voting(nodes=self.lab.nodes[:-1])
+        self.exporter.wait_for('corosync_quorate', 1)
+
+
+class ConflictWithLms(ConflictWithFfsplit):
+    """The file names no votes for the device, and corosync goes on expecting the two that it had."""
+
+    NODES = 3
+    CONF = {'device': MasterWins.CONF['device'] | {'votes': 2}}
+    CONFLICT = {'quorum': {'expected_votes': 3},
+                'device': {key: value for key, value in CONF['device'].items() if key != 'votes'}}
+
+
+class PairCase(DeviceCase):
+    NODES = 2
+
+    def add_device_as_the_runbook_says(self):
+        """Returns each change of node 1's quorum on the way."""
+        section = RUNBOOK.read_text().split('\n## Devices\n')[1].split('\n## ')[0]
+        state, = re.findall(r'\*\*a node list, (.*?)\*\*', section)
+        options = self.CONF.get('quorum', {})
+        needed = {'quorum': {key: value for key, value in options.items() if f'`{key}`' not in state},
+                  'votes': None if 'one vote for each node' in state else self.CONF.get('votes')}
+        since = self.lab.log_end(1)
+        self.edit(self.lab.conf(**needed), SILENT)
+        apply = self.lab.reload if 'corosync-cfgtool -R' in self.advice('restart_changes') else self.lab.restart
+        apply(self.lab.conf(**needed))
+        self.lab.reload(self.lab.conf(**needed, device=qdevice.CONF))
+        self.device.start_voting()
+        changes = verdicts(self.lab.log(1, since))
+
+        self.lab.cut(2)
+        wait_until(lambda: sorted(self.lab.status(node).quorate for node in (1, 2)) == [False, True],
+                   qdevice.VOTE_SECONDS, 'one part has quorum')
+        self.lab.heal(2)
+        self.device.stop_devices()
+        self.stop(2, 1)
+        self.lab.start(1)
+        self.lab.start(2)
+        self.device.start_voting()
+        wait_until(lambda: self.lab.status(1).quorate, case.RETURN_SECONDS, 'the quorum is back')
+        return changes
+
+
+class TwoNode(PairCase):
     CONF = {'quorum': {'two_node': 1, 'expected_votes': 2, 'wait_for_all': 1}}
 
     def test_a_device_replaces_it_as_the_runbook_says(self):
@@ -244,21 +317,22 @@ class TwoNode(DeviceCase):
         self.assert_reload_keeps(self.lab.conf(totem=LONGER_TOKEN))
         self.assert_reload_ends(self.lab.conf(quorum={}))
         self.lab.mend()
+        self.assertEqual(self.add_device_as_the_runbook_says(), [])
 
-        since = self.lab.log_end(1)
-        step, = re.findall(r'(?m)^1\. Remove .*', RUNBOOK.read_text().split('\n## Devices\n')[1].split('\n## ')[0])
-        quorum = {option: value for option, value in self.CONF['quorum'].items() if f'`{option}' not in step}
-        self.lab.reload(self.lab.conf(quorum=quorum))
-        self.lab.reload(self.lab.conf(quorum=quorum, device=qdevice.CONF))
-        self.device.start_voting()
-        self.assertEqual(verdicts(self.lab.log(1, since)), [])
-        self.lab.cut(2)
-        wait_until(lambda: sorted(self.lab.status(node).quorate for node in (1, 2)) == [False, True],
-                   qdevice.VOTE_SECONDS, 'one part has quorum')
 
-        self.lab.heal(2)
-        self.device.stop_devices()
-        self.lab.restart(self.lab.conf(quorum=quorum, device=qdevice.CONF))
+class TwoVotesAndOne(PairCase):
+    CONF = {'votes': {1: 2}}
+
+    def test_a_device_replaces_them_as_the_runbook_says(self):
+        self.assertEqual(self.add_device_as_the_runbook_says(), [])
+
+
+class OneVoteAndNone(PairCase):
+    CONF = {'votes': {2: 0}}
+
+    def test_a_device_replaces_them_as_the_runbook_says(self):
+        self.add_device_as_the_runbook_says()
+        self.assertEqual(self.lab.status(1).votes, ((1, 1), (2, 1)))
 
 
 if __name__ == '__main__':
