@@ -71,6 +71,13 @@ class ScriptsTest(unittest.TestCase):
         self.assertIn('HEAD', self.shell('git init -q; deploy/deb', 128))
         self.assertFalse((self.clone / 'build').exists())
 
+    def test_no_release_links_to_the_placeholder_of_the_site(self):
+        (self.clone / 'CHANGELOG.md').write_text('## 1.2.0 (2000-01-01)\n')
+        (self.clone / 'README.md').write_text('[our site](https://SITE)\n')
+        self.shell('git init -q; git add .; git -c user.name=a -c user.email=a@example.com commit -m a; git tag v1.2.0',
+                   0)
+        self.assertIn('still links to https://SITE', self.shell('deploy/release --no-image --no-portable v1.2.0', 1))
+
     def test_a_release_that_has_failed_can_run_again(self):
         (self.clone / 'CHANGELOG.md').write_text('## 1.2.0 (2000-01-01)\n')
         self.mock('deploy/sbom')

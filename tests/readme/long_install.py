@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Follows the manual with its own commands, YAML and addresses: from a host without Prometheus to an e-mail, then
-the playbook, and a loss of quorum. The tests build on each other.
+an upgrade and the way back, the playbook, and a loss of quorum. The tests build on each other.
 
 The nodes and the monitor are booted systems of SUITE. This machine has the clone, which only makes the package and
 runs the playbook. The other commands on this machine run in an empty directory.
@@ -39,8 +39,10 @@ from waiting import wait_until
 
 CONFIG = '/etc/prometheus/prometheus.yml'
 MAILS = '/tmp/mails'
-README, FLEET, NOTIFIED, FAQ = ((machine.ROOT / name).read_text()
-                                for name in ('README.md', 'docs/ansible.md', 'docs/notifications.md', 'docs/faq.md'))
+DATA = '/usr/share/prometheus-corosync-exporter'
+COPY = '/root/prometheus-corosync-exporter'
+README, FLEET, NOTIFIED, UPGRADE, FAQ = ((machine.ROOT / name).read_text() for name in (
+    'README.md', 'docs/ansible.md', 'docs/notifications.md', 'docs/upgrade.md', 'docs/faq.md'))
 ON_CALL, TEAM = re.findall(r'\bto: ([\w@.]+)', NOTIFIED)
 
 
@@ -58,10 +60,19 @@ def inline(text, start):
     return re.findall(rf'`({start}[^`]*)`', text)
 
 
+def section(text, key):
+    """Of a YAML file."""
+    return re.search(rf'(?m)^{key}:\n(?: .*\n|\n)+', text)[0]
+
+
+BUILD, INSTALL, PROMETHEUS, BRING, CONFIGURE, LOOK, *_ = steps(README.partition('\n## One node by hand\n')[2])
+
+
 class InstallTest(unittest.TestCase):
     suite = None
     is_published = False
     is_after_trial = False
+    site = None
 
     @classmethod
     def setUpClass(cls):
@@ -81,6 +92,11 @@ class InstallTest(unittest.TestCase):
             ''.join(f'Host {name}\n  HostName {address}\n' for name, address in ADDRESSES.items())
             + f'Host *\n  IdentityFile {cls.network.key}\n  StrictHostKeyChecking accept-new\n'
             f'  UserKnownHostsFile {cls.work}/hosts\n')
+        # The monitor can log in to the node, but not to itself.
+        cls.monitor.run('bash', '-ec', 'cd /root/.ssh; ssh-keygen -qt ed25519 -N "" -f id_ed25519\n'
+                        'ssh-keyscan node1 >known_hosts')
+        with cls.node.path('/root/.ssh/authorized_keys').open('a') as keys:
+            keys.write(cls.monitor.path('/root/.ssh/id_ed25519.pub').read_text())
 
     @classmethod
     def pids(cls):
@@ -106,7 +122,7 @@ class InstallTest(unittest.TestCase):
         return done.stdout
 
     def install_from_a_site(self):
-        """With the commands of its page. Returns its address."""
+        """With the commands of its page."""
         keyring = Keyring()
         self.addClassCleanup(keyring.close)
         key = keyring.new_key('owner')
@@ -115,9 +131,24 @@ class InstallTest(unittest.TestCase):
         self.addClassCleanup(site.close)
         self.assert_succeeds(self.clone, f'COROSYNC_EXPORTER_SITE={site.url} deploy/deb')
         site.add(self.clone / 'build/prometheus-corosync-exporter.deb')
-        commands = re.search('(?s)<h2>Debian.*?<pre>(.*?)</pre>', (site.directory / 'index.html').read_text())[1]
-        self.node.run('bash', '-ec', html.unescape(commands))
-        return site.url
+        type(self).site = site
+        self.node.run('bash', '-ec', self.commands_of_the_site())
+
+    def commands_of_the_site(self):
+        page = (self.site.directory / 'index.html').read_text()
+        return html.unescape(re.search('(?s)<h2>Debian.*?<pre>(.*?)</pre>', page)[1])
+
+    def bring_the_directory(self):
+        """From another machine, and then on the monitor itself. Each must replace an older copy."""
+        def files(host, directory):
+            return sorted(host.read('bash', '-c', f'cd {directory} && find -type f -exec md5sum {{}} +').splitlines())
+        onward, = inline(BRING, 'scp -r ~')
+        for bring in (lambda: self.assert_succeeds(self.desk, f'HOME=$PWD\n{block(BRING, "sh")}{onward}'),
+                      lambda: self.monitor.run('bash', '-ec', block(BRING, 'sh'))):
+            for file in self.monitor.path(COPY).rglob('*.*'):
+                file.write_text('old')
+            bring()
+            self.assertEqual(files(self.monitor, COPY), files(self.node, DATA))
 
     def add_to_configuration(self, lists):
         """Pastes the entries of each list below the same key."""
@@ -135,6 +166,10 @@ class InstallTest(unittest.TestCase):
         self.monitor.path(CONFIG).write_text(text)
         self.assertRegex(output, r'field mistake not found.*\s*status 1\s*$')
 
+    def wait_until_quorate(self):
+        status = block(INSTALL, 'sh').splitlines()[-1]
+        wait_until(lambda: 'quorate, 3 members' in self.node.read('bash', '-c', status), 30, status)
+
     def open(self, address):
         return self.monitor.read('curl', '--fail', '--silent', '--show-error', address)
 
@@ -151,33 +186,32 @@ class InstallTest(unittest.TestCase):
                       if target['labels']['job'] == 'corosync')
 
     def test_1_by_hand_up_to_an_email_its_runbook_and_its_end(self):
-        build, install, prometheus, copy, configure, look, *_ = steps(README.partition('\n## One node by hand\n')[2])
         if self.is_published:
-            runbook = f'{self.install_from_a_site()}/runbook.html'
+            self.install_from_a_site()
+            runbook = f'{self.site.url}/runbook.html'
         else:
             runbook = 'http://monitor:9090/consoles/corosync-runbook.html'
-            self.assert_succeeds(self.clone, block(build, 'sh'))
-            self.node.run('bash', '-ec', block(install, 'sh'))
-        status = block(install, 'sh').splitlines()[-1]
-        wait_until(lambda: 'quorate, 3 members' in self.node.read('bash', '-c', status), 30, status)
+            self.assert_succeeds(self.clone, block(BUILD, 'sh'))
+            self.node.run('bash', '-ec', block(INSTALL, 'sh'))
+        self.wait_until_quorate()
 
         self.assertFalse(self.monitor.path('/etc/prometheus').exists())
         if self.is_after_trial:
             self.monitor.run(self.monitor.give(machine.ROOT / 'deploy/packages'), 'page', 'stack')
             self.assertEqual(self.services(), [['disabled', 'inactive']] * 2)
         else:
-            self.monitor.run('bash', '-ec', block(prometheus, 'sh'))
-        enable, = inline(prometheus, 'systemctl ')
+            self.monitor.run('bash', '-ec', block(PROMETHEUS, 'sh'))
+        enable, = inline(PROMETHEUS, 'systemctl ')
         self.monitor.run('bash', '-ec', enable)
 
-        self.assert_succeeds(self.desk, block(copy, 'sh'))
-        self.add_to_configuration(block(configure, 'yaml'))
-        self.assert_stops_at_a_mistake(block(configure, 'sh'))
+        self.bring_the_directory()
+        self.add_to_configuration(block(CONFIGURE, 'yaml'))
+        self.assert_stops_at_a_mistake(block(CONFIGURE, 'sh'))
         self.monitor.run('rm', '-r', '/etc/prometheus/consoles')  # other builds of Prometheus lack it
-        self.monitor.run('bash', '-ec', f'umask 077\n{block(configure, "sh")}')  # as on a hardened host
+        self.monitor.run('bash', '-ec', f'umask 077\n{block(CONFIGURE, "sh")}')  # as on a hardened host
 
         trial = ''.join(steps(NOTIFIED.partition('\n## Prove that an alert arrives\n')[2]))
-        (targets,), (stop, start) = inline(look, 'http://'), inline(trial, 'systemctl ')
+        (targets,), (stop, start) = inline(LOOK, 'http://'), inline(trial, 'systemctl ')
         name, = re.findall(r'Corosync[A-Z]\w+', trial)
         wait_until(lambda: re.search(r'(?s)node1:10056/metrics((?!</tr>).)*>\s*up\s*<', self.open(targets)), 60,
                    f'{targets} shows the node as up')
@@ -197,7 +231,67 @@ class InstallTest(unittest.TestCase):
         ever = self.network.prometheus('query?query=count_over_time(ALERTS[1h])')['result']
         self.assertEqual({(one['metric']['alertname'], one['metric']['severity']) for one in ever}, {(name, 'warning')})
 
-    def test_2_the_playbook_stops_at_the_basic_alerts(self):
+    def newer_package(self):
+        """It has one more group of rules, and a mark in the title of each message."""
+        tree, file = self.work / 'newer', self.work / 'newer.deb'
+        subprocess.run(['dpkg-deb', '--raw-extract', self.clone / 'build/prometheus-corosync-exporter.deb', tree],
+                       check=True)
+        for name, old, new in (
+                ('DEBIAN/control', '\nVersion: .*', '\nVersion: 99'),
+                (f'.{DATA}/prometheus/corosync.alerts.rules.yml', '(\ngroups:)', r'\1\n  - {name: newer}'),
+                (f'.{DATA}/prometheus/corosync.tmpl', '(define "corosync.title" }})', r'\1newer ')):
+            (tree / name).write_text(re.sub(old, new, (tree / name).read_text()))
+        subprocess.run(['dpkg-deb', '--build', tree, file], check=True, stdout=subprocess.DEVNULL)
+        return file
+
+    def install(self, package, *, as_file=False, goes_back=False):
+        version = machine.field(package, 'Version')
+        option, named = inline(UPGRADE, '--allow')[0], inline(UPGRADE, f'{machine.PACKAGE}=')[0]
+        if from_site := self.site and not as_file:
+            commands = self.commands_of_the_site()
+        else:
+            shutil.copy(package, self.node.path(*inline(BUILD, '/tmp/')))
+            commands = block(INSTALL, 'sh')
+        if goes_back:
+            commands = 'exec < <(yes)\n' + commands.replace('apt install', f'apt install {option}')  # apt asks
+            if from_site:
+                commands = commands.removesuffix(machine.PACKAGE) + named.replace('VERSION', version)
+        self.node.run('bash', '-ec', commands)
+        self.assertEqual(self.node.read('dpkg-query', '-Wf', '${Version}', machine.PACKAGE), version)
+        self.wait_until_quorate()
+
+    def test_2_an_upgrade_keeps_the_receivers_and_can_be_undone(self):
+        def has_newer_rules():
+            return 'newer' in [group['name'] for group in self.network.prometheus('rules')['groups']]
+        old, new = self.clone / 'build/prometheus-corosync-exporter.deb', self.newer_package()
+        if self.site:
+            self.site.add(new)
+        self.install(new)
+        self.bring_the_directory()
+        saved = {file: file.read_text() for file in self.monitor.path('/etc/prometheus').glob('*.rules.yml')}
+        self.monitor.run('bash', '-ec', block(CONFIGURE, 'sh'))
+        wait_until(has_newer_rules, 30, 'Prometheus has the new rules')
+
+        file = self.monitor.path('/etc/prometheus/alertmanager.yml')
+        mine, ours = file.read_text(), self.monitor.path(f'{COPY}/prometheus/alertmanager.yml').read_text()
+        for key in ('route', 'inhibit_rules'):
+            mine = mine.replace(section(mine, key), section(ours, key))
+        file.write_text(mine)
+        self.monitor.run('bash', '-ec', block(UPGRADE, 'sh'))
+        self.assertEqual(file.read_text(), mine)
+        self.monitor.run('bash', '-ec', block(steps(NOTIFIED)[-1], 'sh').splitlines()[-1] + ' cluster=upgraded')
+        self.wait_for_mail(ON_CALL, 'newer FIRING.*CorosyncTest', 60)
+
+        for file, text in saved.items():
+            file.write_text(text)
+        self.monitor.run('bash', '-ec', *inline(UPGRADE.partition('\n## Go back\n')[2], 'systemctl '))
+        wait_until(lambda: not has_newer_rules(), 30, 'Prometheus has the old rules')
+        self.install(old, goes_back=True)
+        if self.site:  # also with files
+            self.install(new, as_file=True)
+            self.install(old, as_file=True, goes_back=True)
+
+    def test_3_the_playbook_stops_at_the_basic_alerts(self):
         (self.work / 'inventory').write_text(block(FLEET, 'ini'))
         self.addCleanup(self.monitor.path(CONFIG).write_text, self.monitor.path(CONFIG).read_text())
         shutil.copy(*self.desk.glob('*/prometheus/basic.rules.yml'), self.monitor.path('/etc/prometheus'))
@@ -210,7 +304,7 @@ class InstallTest(unittest.TestCase):
         self.assertEqual(self.monitor.path(CONFIG).read_text(), before)
         self.assertFalse(self.network.machines['node2'].path('/usr/bin/corosync-exporter').exists())
 
-    def test_3_the_playbook_takes_over(self):
+    def test_4_the_playbook_takes_over(self):
         self.monitor.path('/etc/prometheus/basic.rules.yml').write_text('groups: []\n')  # a file of the user's own
         self.add_to_configuration('rule_files:\n  - basic.rules.yml\n')
         self.monitor.run('chmod', '750', '/etc/prometheus/consoles')  # as curl --create-dirs makes it
@@ -249,14 +343,14 @@ class InstallTest(unittest.TestCase):
 
         self.monitor.run('bash', '-ec', block(install, 'sh'))
         self.assertEqual(wait_until(self.sockets_of_alertmanager, 30, 'Alertmanager listens'), ['127.0.0.1:9093'])
-        self.assert_succeeds(self.desk, block(copy, 'sh'))
+        self.monitor.run('bash', '-ec', block(copy, 'sh'))
         file = self.monitor.path(*inline(edit, '/etc/'))
         file.write_text(re.sub(r'(?m)^receivers:\n( .*\n)+', lambda _: lines, file.read_text()))
         self.assert_stops_at_a_mistake(block(reload, 'sh'))
         self.monitor.run('bash', '-ec', block(reload, 'sh'))
         self.wait_for_mail(ON_CALL, 'FIRING.*CorosyncTest', 60)
 
-    def test_4_a_loss_of_quorum_sends_an_email_and_is_counted(self):
+    def test_5_a_loss_of_quorum_sends_an_email_and_is_counted(self):
         self.network.cut('node1')
         self.wait_for_mail(ON_CALL, 'FIRING.*CorosyncQuorumLost', 4 * 60)
         self.wait_for_mail(TEAM, 'FIRING.*CorosyncQuorumAtRisk', 4 * 60)

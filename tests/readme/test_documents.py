@@ -4,6 +4,7 @@
 The manual explains each note of may-stop, and its commands are safe on a machine that is in use."""
 
 import json
+import os
 import pathlib
 import re
 import subprocess
@@ -79,34 +80,55 @@ class FirstReleaseTest(unittest.TestCase):
         self.assertEqual(self.pages_with(r'published yet|OWNER|REPOSITORY'), set())
         self.assertLessEqual(self.pages_with('unreleased'), {'CHANGELOG.md'})
 
+    def test_the_commands_of_the_site_replace_the_step_that_installs(self):
+        for name in ('README.md', 'docs/install.md'):
+            step, = re.findall(r'need `curl`, and replace those of step (\d)', self.after[name])
+            self.assertIn('apt install', re.split(r'(?m)^\d\. ', self.after[name])[int(step)], name)
+
     def test_the_steps_and_their_commands_stay_as_other_tests_read_them(self):
         parts = re.compile(r'(?ms)^\d+\. |```.*?```')
         for name, text in self.before.items():
             self.assertEqual(parts.findall(self.after[name]), parts.findall(text), name)
 
 
-class ReadableFilesTest(unittest.TestCase):
-    """Step 5 of the README up to its reload, with a strict umask. long_install.py runs all of it."""
+class MonitorFilesTest(unittest.TestCase):
+    """The commands that put files into /etc/prometheus, up to their checks. long_install.py runs all of them."""
 
-    def readable_after(self, ours, own):
-        commands, = re.findall(r'(?s)cd /etc/prometheus &&(.*?)&&\s+promtool', (ROOT / 'README.md').read_text())
-        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        for name in (*ours, *own, 'corosync-runbook.html'):
-            file = work / name
-            file.parent.mkdir(0o700, exist_ok=True)
-            file.touch(0o600)
-            file.write_text((ROOT / 'deploy/prometheus' / name).read_text() if name in ours else 'groups: []\n')
-        subprocess.run(['bash', '-c', commands], cwd=work, umask=0o077, check=True)
-        return {str(path.relative_to(work)) for path in work.rglob('*') if path.stat().st_mode & 0o004}
+    def setUp(self):
+        self.home, self.etc = (pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) for _ in range(2))
+        copy = self.home / 'prometheus-corosync-exporter/prometheus'
+        (copy / 'templates').mkdir(parents=True)
+        for file in (ROOT / 'deploy/prometheus').glob('*.*'):
+            (copy / file.name).touch(0o600)
+        (copy / 'templates/corosync-runbook.html').touch(0o600)
 
-    def test_the_basic_alerts_and_the_runbook(self):
-        self.assertEqual(self.readable_after({'basic.rules.yml'}, own={'my.rules.yml'}),
-                         {'basic.rules.yml', 'consoles', 'consoles/corosync-runbook.html'})
+    def follow(self, page):
+        commands, = re.findall(r'(?s)```sh\s+((?:cd|install -m 644) ~.*?)(?:&&\s+\w+tool|```)',
+                               (ROOT / page).read_text())
+        subprocess.run(['bash', '-c', commands.replace('/etc/prometheus', str(self.etc))], umask=0o077, check=True,
+                       env=os.environ | {'HOME': str(self.home)})
 
-    def test_the_full_rules_but_no_file_of_the_user(self):
-        full = {'corosync.recording.rules.yml', 'corosync.alerts.rules.yml'}
-        self.assertEqual(self.readable_after(full, own={'basic.rules.yml', 'corosync.my.rules.yml', 'consoles/my'}),
-                         {*full, 'consoles/corosync-runbook.html'})
+    def test_all_may_read_the_rules_and_the_runbook_but_no_file_of_the_user(self):
+        for name in ('basic.rules.yml', 'corosync.my.rules.yml'):
+            (self.etc / name).touch(0o600)
+        self.follow('README.md')
+        self.assertEqual({path.name for path in self.etc.rglob('*') if path.stat().st_mode & 0o004},
+                         {'corosync.recording.rules.yml', 'corosync.alerts.rules.yml', 'consoles',
+                          'corosync-runbook.html'})
+
+    def test_a_closed_directory_of_the_user_stays_closed(self):
+        (self.etc / 'consoles').mkdir(0o700)
+        self.follow('README.md')
+        self.assertEqual((self.etc / 'consoles').stat().st_mode & 0o777, 0o700)
+
+    def test_the_receivers_outlast_an_upgrade_and_each_new_setup(self):
+        (self.etc / 'alertmanager.yml').write_text('mine')
+        self.follow('docs/upgrade.md')
+        self.assertEqual({file.name: file.read_text() for file in self.etc.iterdir()},
+                         {'alertmanager.yml': 'mine', 'corosync.tmpl': ''})
+        for _ in range(2):
+            self.follow('docs/notifications.md')
+        self.assertEqual((self.etc / 'alertmanager.yml.~1~').read_text(), 'mine')
 
 
 if __name__ == '__main__':
