@@ -66,10 +66,9 @@ void bring_device_back(const Facts& facts, Plan& plan) {
     votes += own;
   }
   const Rules& now = facts.now.value();
-  const bool is_blocked =
-      now.two_node || now.last_man_standing || now.allow_downscale ||
-      facts.in_force->auto_tie_breaker ||
-      (facts.configured->has_device && refusal_of_device_votes(*facts.configured));
+  const bool is_blocked = now.two_node || now.last_man_standing || now.allow_downscale ||
+                          facts.in_force->auto_tie_breaker ||
+                          refusal_of_device_votes(*facts.configured);
   plan.members.have_device_vote |= !is_blocked && device_votes_for(now, votes) > 0;
 }
 

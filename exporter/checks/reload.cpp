@@ -84,7 +84,7 @@ Staying members_in(const QuorumSection& loaded, const Members& members, const Qu
 // The expected votes and the device. Only a start turns the tracking on or off.
 Rules votes_after_reload(const Facts& facts, QuorumSection file) {
   file.expected_votes_tracking = false;
-  if (file.has_device && !file.device_votes && refusal_of_device_votes(file)) {
+  if (!file.device_votes && refusal_of_device_votes(file)) {
     file.device_votes = facts.in_force->qdevice;  // corosync cannot calculate new ones
   }
   Rules rules = rules_in_force(file, {});
@@ -132,8 +132,7 @@ Reloaded options_after_reload(const Facts& facts, const QuorumSection& file) {
           .auto_tie_breaker = breaks_ties,
           .two_node = file.two_node && (in_force.two_node || !blocks_two_node),
           .accepts_device = !breaks_ties && !in_force.last_man_standing &&
-                            !in_force.allow_downscale &&
-                            !(file.has_device && refusal_of_device_votes(file))};
+                            !in_force.allow_downscale && !refusal_of_device_votes(file)};
 }
 
 bool reload_costs_quorum(const Facts& facts, const QuorumSection& changed) {

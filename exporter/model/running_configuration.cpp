@@ -57,6 +57,9 @@ bool starts_with_tie_breaker(const QuorumOptions& options) {
 
 std::optional<Refusal> refusal_of_device_votes(const QuorumOptions& options) {
   constexpr std::int64_t least_of_the_nodes = 2;
+  if (!options.has_device) {
+    return std::nullopt;
+  }
   if (options.expected_votes && !options.device_votes) {
     return Refusal::expected_votes_without_device_votes;
   }

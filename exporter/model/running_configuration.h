@@ -113,7 +113,7 @@ enum class Refusal {
 };
 // Empty if votequorum accepts the options.
 [[nodiscard]] std::optional<Refusal> refusal_at_start(const QuorumOptions& options);
-// The last three of them. A reload turns the device off for these. REQUIRES: there is a device.
+// Only the last three of them, for which a reload turns the device off.
 [[nodiscard]] std::optional<Refusal> refusal_of_device_votes(const QuorumOptions& options);
 // A clause that can follow "because", such as "two_node and a quorum device are both configured".
 [[nodiscard]] std::string_view reason_of(Refusal refusal);

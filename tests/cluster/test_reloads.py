@@ -24,6 +24,8 @@ LONGER_TOKEN = {'token': 2000}
 
 
 class ReloadCase(case.ClusterCase):
+    HAS_MAY_STOP_METRIC = True
+
     def setUp(self):
         super().setUp()
         self.addCleanup(self.lab.reload, self.lab.conf())
@@ -50,7 +52,7 @@ class ReloadCase(case.ClusterCase):
     def assert_card_begins(self, pattern):
         """The card is also silent while it lacks facts. The metric of may-stop needs the same ones."""
         def begins():
-            if pattern == SILENT:
+            if self.HAS_MAY_STOP_METRIC:
                 self.assertIn('corosync_quorate_without_node', self.exporter.page().families())
             first = re.search(r"<h2>Configuration</h2><ul>\s*<li class='warning'>.*?<p class='problem'>(.*?)</p>",
                               self.exporter.get('/').body)
@@ -272,6 +274,7 @@ class ConflictWithFfsplit(DeviceCase):
 class ConflictWithLms(ConflictWithFfsplit):
     """The file names no votes for the device, and corosync goes on expecting the two that it had."""
 
+    HAS_MAY_STOP_METRIC = False  # lms may vote for the missing node
     NODES = 3
     CONF = {'device': MasterWins.CONF['device'] | {'votes': 2}}
     CONFLICT = {'quorum': {'expected_votes': 3},

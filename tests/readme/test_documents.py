@@ -102,24 +102,27 @@ class MonitorFilesTest(unittest.TestCase):
             (copy / file.name).touch(0o600)
         (copy / 'templates/corosync-runbook.html').touch(0o600)
 
-    def follow(self, page):
+    def follow(self, page, rules='corosync.*.rules.yml'):
         commands, = re.findall(r'(?s)```sh\s+((?:cd|install -m 644) ~.*?)(?:&&\s+\w+tool|```)',
                                (ROOT / page).read_text())
-        subprocess.run(['bash', '-c', commands.replace('/etc/prometheus', str(self.etc))], umask=0o077, check=True,
-                       env=os.environ | {'HOME': str(self.home)})
+        commands = commands.replace('corosync.*.rules.yml', rules).replace('/etc/prometheus', str(self.etc))
+        subprocess.run(['bash', '-c', commands], umask=0o077, check=True, env=os.environ | {'HOME': str(self.home)})
 
-    def test_all_may_read_the_rules_and_the_runbook_but_no_file_of_the_user(self):
-        for name in ('basic.rules.yml', 'corosync.my.rules.yml'):
+    def readable(self):
+        return {str(path.relative_to(self.etc)) for path in self.etc.rglob('*') if path.stat().st_mode & 0o004}
+
+    def test_all_may_read_the_basic_alerts_and_the_runbook(self):
+        (self.etc / 'my.rules.yml').touch(0o600)
+        self.follow('README.md', 'basic.rules.yml')
+        self.assertEqual(self.readable(), {'basic.rules.yml', 'consoles', 'consoles/corosync-runbook.html'})
+
+    def test_all_may_read_the_full_rules_but_no_file_of_the_user(self):
+        (self.etc / 'consoles').mkdir(0o700)
+        for name in ('basic.rules.yml', 'corosync.my.rules.yml', 'consoles/my'):
             (self.etc / name).touch(0o600)
         self.follow('README.md')
-        self.assertEqual({path.name for path in self.etc.rglob('*') if path.stat().st_mode & 0o004},
-                         {'corosync.recording.rules.yml', 'corosync.alerts.rules.yml', 'consoles',
-                          'corosync-runbook.html'})
-
-    def test_a_closed_directory_of_the_user_stays_closed(self):
-        (self.etc / 'consoles').mkdir(0o700)
-        self.follow('README.md')
-        self.assertEqual((self.etc / 'consoles').stat().st_mode & 0o777, 0o700)
+        self.assertEqual(self.readable(), {'corosync.recording.rules.yml', 'corosync.alerts.rules.yml',
+                                           'consoles/corosync-runbook.html'})
 
     def test_the_receivers_outlast_an_upgrade_and_each_new_setup(self):
         (self.etc / 'alertmanager.yml').write_text('mine')
