@@ -16,6 +16,7 @@ add_unit_tests(record_tests THREADS
     writer_test.cpp
   LIBRARIES exposition print_model record status)
 target_include_directories(record_tests PRIVATE ../unit)
+target_link_options(record_tests PRIVATE LINKER:--wrap=fallocate) # see writer_test.cpp
 target_compile_definitions(record_tests PRIVATE
   PROJECT_DIRECTORY="${PROJECT_SOURCE_DIR}"
   VERSION_1_DIRECTORY="${CMAKE_CURRENT_SOURCE_DIR}/version-1"

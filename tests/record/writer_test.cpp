@@ -2,19 +2,39 @@
 #include "record/writer.h"
 
 #include <gmock/gmock.h>
+#include <sys/types.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <filesystem>
 #include <fstream>
 #include <span>
 #include <string>
 #include <system_error>
+#include <utility>
 #include <vector>
 
 #include "entries.h"
 #include "file_size_limit.h"
 #include "model/history.h"
 #include "temporary.h"
+
+namespace {
+// NOLINTNEXTLINE(cppcoreguidelines-avoid-non-const-global-variables): the call has no context
+thread_local int next_error_of_fallocate = 0;
+}  // namespace
+
+// Only root could make a real file system that is full. The linker's --wrap needs these names.
+// NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp,readability-identifier-naming)
+extern "C" int __real_fallocate(int file, int mode, off_t offset, off_t bytes);
+extern "C" int __wrap_fallocate(int file, int mode, off_t offset, off_t bytes) {
+  if (next_error_of_fallocate == 0) {
+    return __real_fallocate(file, mode, offset, bytes);
+  }
+  errno = std::exchange(next_error_of_fallocate, 0);
+  return -1;
+}
+// NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp,readability-identifier-naming)
 
 namespace corosync_exporter::record {
 namespace {
@@ -168,6 +188,19 @@ TEST_F(WriterTest, AWriteThatFailedHalfWayLeavesNoTrace) {
     const FileSizeLimit full{150};
     EXPECT_THROW(append_all(writer, entries), std::system_error);
   }
+  append_all(writer, entries);
+  EXPECT_EQ(content_of(first), text_of(entries));
+}
+
+TEST_F(WriterTest, NoFileBeginsWithoutItsSpaceUnlessTheFileSystemCannotReserveAny) {
+  const std::vector<RecordEntry> entries = Script{}.start().entries();
+  Writer writer{path, limits};
+  for (const int full : {ENOSPC, EDQUOT}) {
+    next_error_of_fallocate = full;
+    EXPECT_THROW(append_all(writer, entries), std::system_error);
+    EXPECT_THAT(names(), ::testing::IsEmpty());
+  }
+  next_error_of_fallocate = EOPNOTSUPP;
   append_all(writer, entries);
   EXPECT_EQ(content_of(first), text_of(entries));
 }

@@ -47,6 +47,15 @@ TEST(ViewTest, TheNodeListHasTheVotesOfANodeThatWasNotSeen) {
   EXPECT_EQ(view(two_of_three()).votes_of(id(4)), std::nullopt);
 }
 
+TEST(ViewTest, AMemberHasTheVotesThatAreCountedAndAnAbsentNodeThoseOfTheNodeList) {
+  Votes counted = votes(3, ids({1, 2, 3}));
+  counted.nodes[id(2)].votes = 2;
+  counted.nodes[id(3)].votes = 2;
+  const Story story = two_of_three().read(VotesRead{counted});
+  EXPECT_EQ(view(story).votes_of(id(2)), 2U);
+  EXPECT_EQ(view(story).votes_of(id(3)), 1U);
+}
+
 TEST(ViewTest, WithoutTheNodeListOnlyVotequorumHasVotes) {
   const Story story =
       two_of_three().then(ReadingFailed{.source = Source::cmap, .failure = no_answer});

@@ -238,6 +238,16 @@ TEST(InForceTest, AnObservedFlagOutranksTheMemory) {
   }
 }
 
+TEST(InForceTest, WaitForAllThatNoFileNamesIsAChangeOnlyInCorosync3) {
+  const Observed waits{.votes = model::Votes{.wait_for_all = true}};
+  const auto after_two_node = [&](Dialect dialect) {
+    return changes(corrected(reloaded(started({{"quorum.two_node", "1"}}, dialect), {}), waits),
+                   {});
+  };
+  EXPECT_EQ(after_two_node(Dialect::v3), "quorum.wait_for_all: 1 > 0!;");
+  EXPECT_EQ(after_two_node(Dialect::v2), "");
+}
+
 TEST(InForceTest, LastManStandingThatARestartWouldTurnOffAgainIsNoChange) {
   const Observed off{.votes = model::Votes{}};
   const Keys plain{{"quorum.last_man_standing", "1"}};
