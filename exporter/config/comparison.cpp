@@ -39,6 +39,13 @@ std::vector<Keys> entries_in(const Keys& keys) {
   return entries;
 }
 
+// With udp and udpu, corosync makes an id from the address if the entry has none, and writes it
+// into cmap. The ids that people choose are far lower.
+bool has_made_id(const Keys& node) {
+  constexpr std::uint64_t first_address = 1U << 24U;
+  return number_in(node, "nodeid") >= first_address;
+}
+
 std::string label_of(const Keys& node) {
   return text_in(node, "name")
       .value_or(text_in(node, "ring0_addr").value_or(text_in(node, "nodeid").value_or("a node")));
@@ -116,14 +123,13 @@ class Comparison {
   }
 
   void compare_node(Keys now, const Keys& then) {
-    constexpr std::uint64_t first_address = 1U << 24U;
     const auto number = number_in(now, "nodeid");
     // Corosync makes an id from the address if the entry has none.
     const bool is_self = number ? model::NodeId{static_cast<std::uint32_t>(*number)} == nodes_.self
                                 : text_in(now, "ring0_addr") == own_entry_address();
     const model::NodeId listed{static_cast<std::uint32_t>(number.value_or(0))};
     const model::NodeId id = is_self ? nodes_.self.value_or(listed) : listed;
-    if (number.value_or(0) >= first_address && !then.contains("nodeid")) {
+    if (has_made_id(now) && !then.contains("nodeid")) {
       now.erase("nodeid");
     }
     if (is_self && nodes_.own_votes) {
@@ -189,6 +195,18 @@ class Comparison {
 std::vector<model::SettingChange> compare(const InForce& now, const Nodes& nodes,
                                           const File& next) {
   return Comparison{now, nodes, next}.changes();
+}
+
+Keys with_made_ids(const InForce& now, Keys file) {
+  const std::vector<Keys> loaded = entries_in(now.loaded);
+  for (const auto& [position, entry] : nodes_in(file)) {
+    for (const Keys& node : loaded) {
+      if (has_made_id(node) && shares(node, entry, "ring0_addr")) {
+        file.try_emplace(node_prefix(position) + "nodeid", node.at("nodeid"));
+      }
+    }
+  }
+  return file;
 }
 
 bool lists_this_node(const InForce& now, const File& next) {

@@ -57,8 +57,8 @@ void describe(const InForce& in_force, const File& file, model::NextStart& next)
   const Keys& keys = file.parsed.keys;
   next.is_parsed = true;
   next.has_started = file.origin != Origin::unknown;
-  next.nodes = listed_nodes(keys, file.dialect);
-  next.listed_twice = find_listed_twice(next.nodes);
+  next.nodes = listed_nodes(with_made_ids(in_force, keys), file.dialect);
+  next.listed_twice = find_listed_twice(listed_nodes(keys, file.dialect));  // as it is written
   if ((!next.has_started || !next.changes.empty()) &&
       text_in(keys, "quorum.provider") == "corosync_votequorum") {
     next.device = device_in(keys);

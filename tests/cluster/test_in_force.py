@@ -4,6 +4,7 @@
 
 import json
 import os
+import re
 import socket
 import subprocess
 import sys
@@ -84,6 +85,26 @@ class UdpuTest(FileCase):
                                     provider='corosync_votequorum'), 1)
         self.assertEqual(page.value(CHECKSUM), checksum)
         self.assertIn('not_encrypted', findings(exporter))
+
+
+class WithoutIdsTest(FileCase):
+    NODES = 2
+    CONF = {'totem': lab.UDPU}
+
+    def test_the_ids_that_corosync_makes_are_no_edit(self):
+        conf = re.sub(r' *nodeid: .*\n', '', self.lab.conf())
+        self.lab.stop(2)
+        self.lab.stop(1)
+        self.write(1, conf)
+        self.lab.start(1)
+        # A comment, so that the exporter does not take it for the file of the start.
+        self.write(1, conf + '# touched\n')
+        exporter = self.start_exporter(1, health.OFTEN)
+        self.wait_for_none(exporter)
+        self.assertIn('Add a node', self.finding(exporter, 'no_fault_tolerance'))
+        self.write(1, conf.replace('quorum {', 'quorum {\ntwo_node: 1'))
+        self.finding(exporter, 'restart_changes')
+        self.assertIn('has not loaded the edited file', self.finding(exporter, 'no_fault_tolerance'))
 
 
 class FileTest(FileCase):

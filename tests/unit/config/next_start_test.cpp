@@ -5,6 +5,8 @@
 
 #include <string>
 
+#include "config/key_values.h"
+
 namespace corosync_exporter::config {
 namespace {
 
@@ -160,6 +162,29 @@ TEST_F(NextStartTest, AnUnprovenSecretIsNamedWithoutItsValue) {
       keys(text()));
   state = with_lines_put_back(state, keys(content));
   EXPECT_THAT(next_start_of(file(content), &state, nodes).unproven_lines, ElementsAre("totem.key"));
+}
+
+TEST_F(NextStartTest, AnEntryWithoutAnIdKeepsTheOneThatCorosyncHasMadeFromItsAddress) {
+  const auto udpu = [](const std::string& first, const std::string& second) {
+    return "totem {\nversion: 2\ntransport: udpu\n}\nquorum {\nprovider: corosync_votequorum\n}\n"
+           "nodelist {\nnode {\n" +
+           first + "\n}\nnode {\n" + second + "\n}\n}\n";
+  };
+  const auto next = [&](const std::string& first, const std::string& second) {
+    return next_start_of(file(udpu(first, second)), &state, nodes);
+  };
+  const std::string one = "ring0_addr: 10.0.0.1";
+  const std::string beta = "ring0_addr: beta";
+  start(udpu(one + "\nnodeid: 167772161", beta + "\nnodeid: 167772162"));
+  const auto loaded = listed_nodes(state.loaded, Dialect::v3);
+  EXPECT_EQ(next(one, beta).nodes, loaded);
+  EXPECT_EQ(next(one, beta).quorum, quorum_options(state.loaded, loaded));
+  EXPECT_EQ(next(beta, one).nodes.at(0).id, loaded.at(1).id);
+  EXPECT_EQ(next(one, "ring0_addr: 10.0.0.3").nodes.at(1).id, std::nullopt);
+  EXPECT_EQ(next(one, beta + "\nnodeid: 2").nodes.at(1).id, model::NodeId{2});
+
+  start(udpu(one + "\nnodeid: 1", beta + "\nnodeid: 2"));
+  EXPECT_EQ(next(one, beta).nodes.at(1).id, std::nullopt) << "it has lost its line";
 }
 
 TEST_F(NextStartTest, AnEmptyEntryTakesAPositionButIsNoNode) {
