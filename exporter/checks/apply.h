@@ -21,6 +21,17 @@ inline constexpr std::string_view caution_for_a_device =
     "With diskless sbd, add or remove a device only in a downtime, or all nodes may reset; in any "
     "case, first see \"Devices\" in the runbook.";
 
+// Belongs to each advice that may change the encryption by a reload. Pacemaker's maintenance mode
+// prevents the fencing, but not the reset by diskless sbd.
+inline constexpr std::string_view caution_for_encryption =
+    "With Pacemaker, change the encryption only in a downtime, because a node that misses the "
+    "change is fenced.";
+
+// Belongs to each advice that may change a node's first address, or needs knet. Pacemaker names a
+// node after that address unless it has a name, and knet refuses the ids that corosync has made.
+inline constexpr std::string_view caution_for_names =
+    "With Pacemaker, keep each node's name and id; see \"Pacemaker\" in the runbook.";
+
 // Whether the file adds or removes a quorum device. We cannot see sbd, so nobody is told to reload
 // then.
 [[nodiscard]] bool file_changes_device(const Facts& facts);

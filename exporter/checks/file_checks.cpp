@@ -37,7 +37,14 @@ Apply how_to_apply(const Facts& facts, const model::NextStart& next) {
   const bool changes_token = std::ranges::any_of(next.changes, [](const auto& change) {
     return change.setting == "totem.token" || change.setting == "totem.token_coefficient";
   });
-  return changes_token ? apply_new_token(facts) : apply_by_reload(facts);
+  const bool changes_encryption = std::ranges::any_of(next.changes, [](const auto& change) {
+    return change.setting.starts_with("totem.crypto_") || change.setting.starts_with("totem.key");
+  });
+  Apply apply = changes_token ? apply_new_token(facts) : apply_by_reload(facts);
+  if (changes_encryption) {
+    apply.words = fmt::format("{} {}", caution_for_encryption, apply.words);
+  }
+  return apply;
 }
 
 // A change that corosync has loaded is undone only with another reload.

@@ -38,14 +38,14 @@ std::optional<Problem> loopback_address(const Facts& facts) {
   if (found->configured == found->address) {
     return Problem{.message = message,
                    .advice = {fmt::format("Set its ring{}_addr to an address that the other nodes "
-                                          "can reach.",
-                                          found->link),
+                                          "can reach. {}",
+                                          found->link, caution_for_names),
                               apply_by_restart(facts)}};
   }
   return Problem{
       .message = fmt::format("{} Corosync got it for the name {}.", message, found->configured),
-      .advice = {fmt::format("Give {} its real address in /etc/hosts or in corosync.conf.",
-                             found->configured),
+      .advice = {fmt::format("Give {} its real address in /etc/hosts or in corosync.conf. {}",
+                             found->configured, caution_for_names),
                  restart_this_node(facts)}};
 }
 

@@ -16,8 +16,8 @@ constexpr auto table = std::to_array<Check>({
      .finds = "Corosync will refuse corosync.conf at its next start. The finding names the wrong "
               "line, a name without a fitting address, or a conflict between options, usually with "
               "[a quorum device](runbook.md#devices). A reload with such a conflict can end "
-              "corosync-qdevice, and so the quorum. Then undo the change, reload, and start "
-              "corosync-qdevice.",
+              "corosync-qdevice, and so the quorum. If that has happened, undo the change, "
+              "reload, and start corosync-qdevice.",
      .remedy =
          "[Correct the file](runbook.md#changes) or the name as the finding advises, and keep "
          "corosync running until then. Meanwhile no finding advises a reload or a restart. If the "
@@ -52,6 +52,7 @@ constexpr auto table = std::to_array<Check>({
               "`udpu` corosync may not answer it at all.",
      .remedy =
          "Write the real address into `/etc/hosts` or [into the node list](runbook.md#changes). "
+         "With Pacemaker, [keep each node's name and id](runbook.md#pacemaker). "
          "Then [test the file and restart corosync](runbook.md#restarts).",
      .source = "corosync.conf(5)"},
     {.name = "expected_votes_too_low",
@@ -189,7 +190,8 @@ constexpr auto table = std::to_array<Check>({
          "the nodes before "
          "that](https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_corosync_over_bonds).",
      .remedy = "[Add a link](runbook.md#changes) on a separate network. The finding says if that "
-               "needs the transport `knet` and a restart, or a `name` for each node. Use `pcs "
+               "needs the transport `knet` and a restart, or a `name` for each node. With "
+               "Pacemaker, [keep each node's name and id](runbook.md#pacemaker). Use `pcs "
                "cluster link add`, `crm corosync link add` in crmsh 5, or [Proxmox VE's "
                "guide](https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_redundancy). "
                "Otherwise give each node a `ring1_addr`.",
@@ -202,9 +204,13 @@ constexpr auto table = std::to_array<Check>({
               "without encryption, or with the transports `udp` and `udpu`.",
      .remedy =
          "If the nodes have no `/etc/corosync/authkey`, create one with corosync-keygen, and copy "
-         "it to all nodes. Then [change the file](runbook.md#changes) as the finding advises (`pcs "
-         "cluster config update crypto`). A busy node can miss that reload, and is then cut off "
-         "until it restarts; so on Proxmox VE, [stop HA](runbook.md#restarts) for that time.",
+         "it to all nodes. Then [change the file](runbook.md#changes) as the finding advises. "
+         "A busy node can miss that reload, and is then cut off until it restarts. So on Proxmox "
+         "VE, [stop HA](runbook.md#restarts) for that time. "
+         "**With Pacemaker, do not reload**, not even with `pcs cluster config update crypto`, but "
+         "[restart the whole cluster in a downtime](runbook.md#restarts). Maintenance mode is not "
+         "enough, because diskless sbd still resets that node. "
+         "If you change to knet, [keep each node's name and id](runbook.md#pacemaker).",
      .source = "corosync.conf(5); corosync's `exec/totemconfig.c`"},
 });
 static_assert(std::ranges::is_sorted(table, {}, &Check::severity));

@@ -112,7 +112,8 @@ std::optional<Problem> single_link(const Facts& facts) {
   const bool is_knet = info && info->transport == "knet";
   Advice advice{"Add a second link on a separate network."};
   if (!is_knet) {
-    advice.change += " That needs the transport knet, or rrp_mode in corosync 2.";
+    advice.change += fmt::format(" That needs the transport knet, or rrp_mode in corosync 2. {}",
+                                 caution_for_names);
     advice.apply = apply_by_restart(facts);
   }
   const auto& nodes = facts.running.nodes;
@@ -146,8 +147,9 @@ std::optional<Problem> not_encrypted(const Facts& facts) {
               ? "The traffic between the nodes is neither encrypted nor signed, so anyone on "
                 "that network can read it and join in."
               : "The traffic between the nodes is signed, but not encrypted.",
-      .advice = is_knet ? Advice{change}
-                        : Advice{change + " Corosync 3 also needs the transport knet.",
+      .advice = is_knet ? Advice{fmt::format("{} {}", change, caution_for_encryption)}
+                        : Advice{fmt::format("{} Corosync 3 also needs the transport knet. {}",
+                                             change, caution_for_names),
                                  apply_by_restart(facts)}};
 }
 

@@ -44,9 +44,10 @@ TEST(ConfigurationCardTest, SaysThatNothingWasFoundOnlyIfTheChecksWereMade) {
 
 TEST(ConfigurationCardTest, AdviceLinksToTheSectionOfTheRunbookThatItNames) {
   const std::string card =
-      card_of(Configured{}.nodes({1, 1}).on_disk({.changes = {{.needs_restart = true}}}).story());
+      card_of(Configured{}.nodes({1, 1}).on_disk({.changes = {{.needs_restart = true}}}).story()) +
+      card_of(Configured{}.listing({{.links = {{0, "127.0.0.1"}}}, {}}).story());
   const std::string runbook = runbook_page({}, {.nonce = "0", .version = "1"});
-  for (const std::string anchor : {"devices", "changes", "restarts"}) {
+  for (const std::string anchor : {"devices", "changes", "pacemaker", "restarts"}) {
     EXPECT_THAT(card, HasSubstr("<a href='runbook#" + anchor + "'>"));
     EXPECT_NE(runbook.find("<h2 id=\"" + anchor + "\">"), std::string::npos) << anchor;
   }

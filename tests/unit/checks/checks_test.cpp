@@ -438,6 +438,30 @@ TEST(ChecksTest, ASecondLinkMayNeedKnetAndNames) {
               ::testing::ContainsRegex("needs the transport knet.*restart the whole cluster"));
 }
 
+TEST(ChecksTest, AdviceThatMayRenameANodeSaysWhatPacemakerNeeds) {
+  const auto warns = ::testing::HasSubstr("keep each node's name and id");
+  for (const Configured& cluster : {three().links(1), three().crypto(plain())}) {
+    ConfigurationRead udpu = cluster.reading();
+    udpu.info.transport = "udpu";
+    EXPECT_THAT(review(cluster.story().read(udpu)).value().findings.at(0).advice, warns);
+    EXPECT_THAT(review(cluster.story()).value().findings.at(0).advice, ::testing::Not(warns));
+  }
+  EXPECT_THAT(sentences({"loopback_address", at("10.0.0.1", "127.0.0.2")}), warns);
+  EXPECT_THAT(sentences({"loopback_address", beside(id(2), "", {{0, "b", "127.0.1.1"}})}), warns);
+}
+
+TEST(ChecksTest, WithPacemakerTheEncryptionChangesOnlyInADowntime) {
+  const auto warns = ::testing::HasSubstr("With Pacemaker, change the encryption only in a down");
+  const auto changing = [](const std::string& setting) {
+    return sentences({"restart_changes", three().on_disk({.changes = {{.setting = setting}}})});
+  };
+  EXPECT_THAT(sentences({"not_encrypted", three().crypto(plain())}), warns);
+  for (const char* const setting : {"totem.crypto_cipher", "totem.crypto_hash", "totem.keyfile"}) {
+    EXPECT_THAT(changing(setting), warns) << setting;
+  }
+  EXPECT_THAT(changing("totem.token"), ::testing::Not(warns));
+}
+
 TEST(ChecksTest, EachRemedyOfTheManualLinksToTheConditionsOfAChange) {
   for (const Check& check : all_checks()) {
     EXPECT_THAT(std::string{check.remedy},
