@@ -34,7 +34,8 @@ def bare_monitor(suite):
     """The network has no mirror, so /srv offers the packages that the manual installs."""
     return bootstrap.kept(
         suite, machine.ROOT / 'build' / 'machines' / f'bare-monitor-{suite}',
-        [*sorted(set(COMMON) - {'curl'}), 'apt-utils', 'python3-aiosmtpd'], '--aptopt=APT::Get::Assume-Yes "true"',
+        [*sorted(set(COMMON) - {'curl'}), 'apt-utils', 'python3-aiosmtpd', 'sudo'],
+        '--aptopt=APT::Get::Assume-Yes "true"',
         '--customize-hook=chroot "$1" sh -c "cd /srv && apt-get install --download-only --no-install-recommends '
         '-o Dir::Cache::Archives=/srv curl prometheus prometheus-alertmanager && apt-ftparchive packages . >Packages"')
 

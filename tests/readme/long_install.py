@@ -23,7 +23,6 @@ import signal
 import subprocess
 import sys
 import tempfile
-import textwrap
 import unittest
 import urllib.parse
 
@@ -33,6 +32,7 @@ sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / name)
 import certificates
 import machine
 import namespaces
+from manual import block, inline, steps
 from network import ADDRESSES, NODES, Network, bare_monitor
 from signed_site import Keyring, Site
 from waiting import wait_until
@@ -44,20 +44,6 @@ COPY = '/root/prometheus-corosync-exporter'
 README, FLEET, NOTIFIED, UPGRADE, FAQ = ((machine.ROOT / name).read_text() for name in (
     'README.md', 'docs/ansible.md', 'docs/notifications.md', 'docs/upgrade.md', 'docs/faq.md'))
 ON_CALL, TEAM = re.findall(r'\bto: ([\w@.]+)', NOTIFIED)
-
-
-def steps(text):
-    """The numbered steps before the next heading."""
-    return re.split(r'(?m)^\d\. ', text.partition('\n## ')[0])[1:]
-
-
-def block(text, language):
-    found, = re.findall(rf'(?ms)^ *```{language}\n(.*?)^ *```$', text)
-    return textwrap.dedent(found)
-
-
-def inline(text, start):
-    return re.findall(rf'`({start}[^`]*)`', text)
 
 
 def section(text, key):
@@ -92,6 +78,8 @@ class InstallTest(unittest.TestCase):
             ''.join(f'Host {name}\n  HostName {address}\n' for name, address in ADDRESSES.items())
             + f'Host *\n  IdentityFile {cls.network.key}\n  StrictHostKeyChecking accept-new\n'
             f'  UserKnownHostsFile {cls.work}/hosts\n')
+        cls.monitor.run('bash', '-ec', 'useradd --create-home admin; cp -r /root/.ssh ~admin; chown -R admin ~admin\n'
+                        'echo "admin ALL=NOPASSWD: ALL" >/etc/sudoers.d/admin')
         # The monitor can log in to the node, but not to itself.
         cls.monitor.run('bash', '-ec', 'cd /root/.ssh; ssh-keygen -qt ed25519 -N "" -f id_ed25519\n'
                         'ssh-keyscan node1 >known_hosts')
@@ -139,11 +127,15 @@ class InstallTest(unittest.TestCase):
         return html.unescape(re.search('(?s)<h2>Debian.*?<pre>(.*?)</pre>', page)[1])
 
     def bring_the_directory(self):
-        """From another machine, and then on the monitor itself. Each must replace an older copy."""
+        """From another machine, then with sudo, and on the monitor itself. Each must replace an older copy."""
         def files(host, directory):
             return sorted(host.read('bash', '-c', f'cd {directory} && find -type f -exec md5sum {{}} +').splitlines())
+
+        def with_sudo():
+            self.assert_succeeds(self.desk, 'HOME=$PWD\n' + onward.replace('root@', 'admin@'))
+            self.monitor.run('runuser', '--login', 'admin', '--command', inline(BRING, 'sudo ')[0])
         onward, = inline(BRING, 'scp -r ~')
-        for bring in (lambda: self.assert_succeeds(self.desk, f'HOME=$PWD\n{block(BRING, "sh")}{onward}'),
+        for bring in (lambda: self.assert_succeeds(self.desk, f'HOME=$PWD\n{block(BRING, "sh")}{onward}'), with_sudo,
                       lambda: self.monitor.run('bash', '-ec', block(BRING, 'sh'))):
             for file in self.monitor.path(COPY).rglob('*.*'):
                 file.write_text('old')
@@ -238,7 +230,8 @@ class InstallTest(unittest.TestCase):
                        check=True)
         for name, old, new in (
                 ('DEBIAN/control', '\nVersion: .*', '\nVersion: 99'),
-                (f'.{DATA}/prometheus/corosync.alerts.rules.yml', '(\ngroups:)', r'\1\n  - {name: newer}'),
+                (f'.{DATA}/prometheus/corosync.alerts.rules.yml', '(\ngroups:)',
+                 r'\1\n  - {name: newer, rules: [{record: newer, expr: vector(1)}]}'),
                 (f'.{DATA}/prometheus/corosync.tmpl', '(define "corosync.title" }})', r'\1newer ')):
             (tree / name).write_text(re.sub(old, new, (tree / name).read_text()))
         subprocess.run(['dpkg-deb', '--build', tree, file], check=True, stdout=subprocess.DEVNULL)
@@ -263,28 +256,33 @@ class InstallTest(unittest.TestCase):
     def test_2_an_upgrade_keeps_the_receivers_and_can_be_undone(self):
         def has_newer_rules():
             return 'newer' in [group['name'] for group in self.network.prometheus('rules')['groups']]
+
+        def has_label():
+            return 'kept_labels, env' in str(self.network.prometheus('rules'))
         old, new = self.clone / 'build/prometheus-corosync-exporter.deb', self.newer_package()
         if self.site:
             self.site.add(new)
         self.install(new)
         self.bring_the_directory()
-        saved = {file: file.read_text() for file in self.monitor.path('/etc/prometheus').glob('*.rules.yml')}
-        self.monitor.run('bash', '-ec', block(CONFIGURE, 'sh'))
-        wait_until(has_newer_rules, 30, 'Prometheus has the new rules')
+        _, _, rules, messages, _ = steps(UPGRADE)
+        saved = inline(rules, '~/')[0]
+        configure, _, full = inline(rules, '(?:install|~/prometheus-)')
+        self.monitor.run('bash', '-ec', f'umask 077; mkdir {saved}; cp /etc/prometheus/*.rules.yml {saved}')
+        for command, keeps_label in ((configure.replace('OPTIONS', '--keep-label env'), True), (full, False)):
+            self.monitor.run('bash', '-ec', f'umask 077\n{command}\n{block(rules, "sh")}')
+            wait_until(lambda: has_newer_rules() and keeps_label == has_label(), 30, 'Prometheus has the new rules')
 
         file = self.monitor.path('/etc/prometheus/alertmanager.yml')
         mine, ours = file.read_text(), self.monitor.path(f'{COPY}/prometheus/alertmanager.yml').read_text()
         for key in ('route', 'inhibit_rules'):
             mine = mine.replace(section(mine, key), section(ours, key))
         file.write_text(mine)
-        self.monitor.run('bash', '-ec', block(UPGRADE, 'sh'))
+        self.monitor.run('bash', '-ec', block(messages, 'sh'))
         self.assertEqual(file.read_text(), mine)
         self.monitor.run('bash', '-ec', block(steps(NOTIFIED)[-1], 'sh').splitlines()[-1] + ' cluster=upgraded')
         self.wait_for_mail(ON_CALL, 'newer FIRING.*CorosyncTest', 60)
 
-        for file, text in saved.items():
-            file.write_text(text)
-        self.monitor.run('bash', '-ec', *inline(UPGRADE.partition('\n## Go back\n')[2], 'systemctl '))
+        self.monitor.run('bash', '-ec', 'umask 077\n' + block(UPGRADE.partition('\n## Go back\n')[2], 'sh'))
         wait_until(lambda: not has_newer_rules(), 30, 'Prometheus has the old rules')
         self.install(old, goes_back=True)
         if self.site:  # also with files

@@ -11,6 +11,8 @@ import subprocess
 import tempfile
 import unittest
 
+from manual import block, inline, steps
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 
@@ -60,13 +62,16 @@ class DocumentsTest(unittest.TestCase):
 
 
 class FirstReleaseTest(unittest.TestCase):
-    """The owner's command in HACKING.md, on a copy of the manual. It changes nothing once the owner has run it."""
+    """The owner's commands in HACKING.md, on a copy of the manual. They change nothing once the owner has run them."""
+
+    HAS_SITE = True
 
     @classmethod
     def setUpClass(cls):
         work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         cls.before = {name: (ROOT / name).read_text() for name in documents()}
-        command, = re.findall(r'(?s)```sh\s+(sed .*?)```', cls.before.pop('HACKING.md'))
+        command, without_site = re.findall(r'(?s)```sh\s+(sed .*?)```', cls.before.pop('HACKING.md'))
+        command = command.replace('SITE', 'site.example') if cls.HAS_SITE else command + without_site
         for name, text in cls.before.items():
             (work / name).parent.mkdir(parents=True, exist_ok=True)
             (work / name).write_text(text)
@@ -77,13 +82,17 @@ class FirstReleaseTest(unittest.TestCase):
         return {name for name, text in self.after.items() if re.search(words, text)}
 
     def test_no_page_stays_that_the_release_makes_untrue(self):
-        self.assertEqual(self.pages_with(r'published yet|OWNER|REPOSITORY'), set())
+        self.assertEqual(self.pages_with(r'published yet|OWNER|REPOSITORY|//SITE'), set())
         self.assertLessEqual(self.pages_with('unreleased'), {'CHANGELOG.md'})
 
     def test_the_commands_of_the_site_replace_the_step_that_installs(self):
         for name in ('README.md', 'docs/install.md'):
-            step, = re.findall(r'need `curl`, and replace those of step (\d)', self.after[name])
-            self.assertIn('apt install', re.split(r'(?m)^\d\. ', self.after[name])[int(step)], name)
+            numbered = re.split(r'(?m)^\d\. ', self.after[name])
+            if re.search(r'\(https://github\.com/[^/]+/[^/]+/releases', numbered[1]):
+                self.assertNotIn('its commands', numbered[1], 'the releases have none')
+            else:
+                step, = re.findall(r'need `curl`, and replace those of step (\d)', numbered[1])
+                self.assertIn('apt install', numbered[int(step)], name)
 
     def test_the_steps_and_their_commands_stay_as_other_tests_read_them(self):
         parts = re.compile(r'(?ms)^\d+\. |```.*?```')
@@ -91,46 +100,87 @@ class FirstReleaseTest(unittest.TestCase):
             self.assertEqual(parts.findall(self.after[name]), parts.findall(text), name)
 
 
+class FirstReleaseWithoutSiteTest(FirstReleaseTest):
+    HAS_SITE = False
+
+
 class MonitorFilesTest(unittest.TestCase):
-    """The commands that put files into /etc/prometheus, up to their checks. long_install.py runs all of them."""
+    """The commands that put files into /etc/prometheus, without the servers. long_install.py runs them with those."""
+
+    FULL = ('corosync.recording.rules.yml', 'corosync.alerts.rules.yml')
+    RUNBOOK = 'consoles/corosync-runbook.html'
+    INSTALL = steps((ROOT / 'README.md').read_text().partition('\n## One node by hand\n')[2])[4]
+    UPGRADE, _, GO_BACK = (ROOT / 'docs/upgrade.md').read_text().partition('\n## Go back\n')
+    _, _, NEW_RULES, NEW_TEMPLATE, _ = steps(UPGRADE)
+    SET_UP_MESSAGES = steps((ROOT / 'docs/notifications.md').read_text())[1]
 
     def setUp(self):
         self.home, self.etc = (pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) for _ in range(2))
-        copy = self.home / 'prometheus-corosync-exporter/prometheus'
-        (copy / 'templates').mkdir(parents=True)
-        for file in (ROOT / 'deploy/prometheus').glob('*.*'):
-            (copy / file.name).touch(0o600)
-        (copy / 'templates/corosync-runbook.html').touch(0o600)
+        self.copy = self.home / 'prometheus-corosync-exporter/prometheus'
+        self.copy_as_for_containers()
 
-    def follow(self, page, rules='corosync.*.rules.yml'):
-        commands, = re.findall(r'(?s)```sh\s+((?:cd|install -m 644) ~.*?)(?:&&\s+\w+tool|```)',
-                               (ROOT / page).read_text())
-        commands = commands.replace('corosync.*.rules.yml', rules).replace('/etc/prometheus', str(self.etc))
-        subprocess.run(['bash', '-c', commands], umask=0o077, check=True, env=os.environ | {'HOME': str(self.home)})
+    def follow(self, commands):
+        """As on a hardened host. Returns the calls of systemctl, and the directory in which the shell ends."""
+        servers = ('promtool() { :; }; amtool() { :; }; systemctl() { echo "$*"; }\n'
+                   'curl() { echo runbook >"$2"; }\n')
+        return subprocess.run(
+            ['bash', '-c', f"{servers}{commands.strip().replace('/etc/prometheus', str(self.etc))} && pwd"],
+            cwd=ROOT, umask=0o077, check=True, env=os.environ | {'HOME': str(self.home)},
+            stdout=subprocess.PIPE, text=True).stdout.splitlines()
+
+    def copy_as_for_containers(self):
+        self.follow(block(steps((ROOT / 'docs/container.md').read_text().partition('\n## Start\n')[2])[-1], 'sh'))
 
     def readable(self):
         return {str(path.relative_to(self.etc)) for path in self.etc.rglob('*') if path.stat().st_mode & 0o004}
 
     def test_all_may_read_the_basic_alerts_and_the_runbook(self):
         (self.etc / 'my.rules.yml').touch(0o600)
-        self.follow('README.md', 'basic.rules.yml')
-        self.assertEqual(self.readable(), {'basic.rules.yml', 'consoles', 'consoles/corosync-runbook.html'})
+        self.follow(block(self.INSTALL, 'sh').replace('corosync.*.rules.yml', 'basic.rules.yml'))
+        self.assertEqual(self.readable(), {'basic.rules.yml', 'consoles', self.RUNBOOK})
 
     def test_all_may_read_the_full_rules_but_no_file_of_the_user(self):
         (self.etc / 'consoles').mkdir(0o700)
         for name in ('basic.rules.yml', 'corosync.my.rules.yml', 'consoles/my'):
             (self.etc / name).touch(0o600)
-        self.follow('README.md')
-        self.assertEqual(self.readable(), {'corosync.recording.rules.yml', 'corosync.alerts.rules.yml',
-                                           'consoles/corosync-runbook.html'})
+        self.follow(block(self.INSTALL, 'sh'))
+        self.assertEqual(self.readable(), {*self.FULL, self.RUNBOOK})
+
+    def test_no_step_leaves_the_shell_among_the_examples(self):
+        self.assertEqual(self.follow(block(self.INSTALL, 'sh'))[-1], str(ROOT))
+        self.assertEqual(self.follow(block(self.SET_UP_MESSAGES, 'sh'))[-1], str(self.etc))
+
+    def test_the_copy_for_containers_replaces_an_older_one(self):
+        (self.copy / self.FULL[0]).write_text('old')
+        self.copy_as_for_containers()
+        self.assertEqual((self.copy / self.FULL[0]).read_text(), (ROOT / 'deploy/prometheus' / self.FULL[0]).read_text())
+
+    def test_an_upgrade_replaces_the_rules_of_each_case_and_can_be_undone(self):
+        configure, basic, full = inline(self.NEW_RULES, '(?:install|~/prometheus-)')
+        saved = self.home / inline(self.NEW_RULES, '~/')[0].removeprefix('~/')
+        for command, names, words in ((configure.replace('OPTIONS', '--job mine'), self.FULL, 'job="mine"'),
+                                      (configure.replace('OPTIONS', '--basic'), ['basic.rules.yml'], 'groups:'),
+                                      (basic, ['basic.rules.yml'], 'groups:'), (full, self.FULL, 'groups:')):
+            with self.subTest(command):
+                self.follow(f'rm -rf /etc/prometheus/* {saved} && mkdir {saved}')
+                for name in names:
+                    self.follow(f'echo old | tee /etc/prometheus/{name} >{saved}/{name}')
+                self.follow(command)
+                self.assertIn('reload prometheus', self.follow(block(self.NEW_RULES, 'sh')))
+                self.assertEqual(self.readable(), {*names, 'consoles', self.RUNBOOK})
+                self.assertIn(words, ''.join((self.etc / name).read_text() for name in names))
+
+                self.assertIn('reload prometheus', self.follow(block(self.GO_BACK, 'sh')))
+                self.assertEqual({(self.etc / name).read_text() for name in names}, {'old\n'})
+                self.assertLessEqual(set(names), self.readable())
 
     def test_the_receivers_outlast_an_upgrade_and_each_new_setup(self):
         (self.etc / 'alertmanager.yml').write_text('mine')
-        self.follow('docs/upgrade.md')
+        self.follow(block(self.NEW_TEMPLATE, 'sh'))
         self.assertEqual({file.name: file.read_text() for file in self.etc.iterdir()},
-                         {'alertmanager.yml': 'mine', 'corosync.tmpl': ''})
+                         {'alertmanager.yml': 'mine', 'corosync.tmpl': (self.copy / 'corosync.tmpl').read_text()})
         for _ in range(2):
-            self.follow('docs/notifications.md')
+            self.follow(block(self.SET_UP_MESSAGES, 'sh'))
         self.assertEqual((self.etc / 'alertmanager.yml.~1~').read_text(), 'mine')
 
 
