@@ -107,6 +107,9 @@ foreach(suite bookworm trixie)
   set_tests_properties(package_on_${suite} neighbours_on_${suite} readme_on_${suite} daemons_on_${suite} PROPERTIES
     LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
 endforeach()
+add_test(NAME runbook_under_pacemaker COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/readme/long_pacemaker.py bookworm)
+set_tests_properties(runbook_under_pacemaker PROPERTIES
+  LABELS long_lab RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
 add_test(NAME readme_after_trial
   COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/readme/long_install.py trixie --after-trial -k by_hand)
 set_tests_properties(readme_after_trial PROPERTIES LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)

@@ -154,6 +154,10 @@ class Machine:
                 os.kill(self.pid, signal.SIGKILL)
                 self._boot.wait(timeout=30)
 
+    def wait(self):
+        """Until the machine is gone, after its init process was killed."""
+        self._boot.wait(timeout=30)
+
     def run(self, *command, check=True):
         done = subprocess.run(
             ['nsenter', f'--target={self.pid}', '--all', '--wdns=/', 'env', '-i',

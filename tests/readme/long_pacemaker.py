@@ -1,0 +1,130 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Follows the runbook with its own commands, on booted systems of SUITE with real Pacemaker and fencing.
+
+Usage: long_pacemaker.py SUITE [UNITTEST-ARGUMENT...]
+"""
+
+import pathlib
+import re
+import signal
+import sys
+import tempfile
+import unittest
+
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / name) for name in ('harness', 'package')]
+
+import machine
+import pacemaker_cluster
+from manual import block, inline, steps
+from pacemaker_cluster import SETTLE_SECONDS
+from waiting import wait_until
+
+RUNBOOK = dict(re.findall(r'(?ms)^## (\w+)\n(.*?)(?=^## |\Z)', (machine.ROOT / 'docs/runbook.md').read_text()))
+
+
+class PacemakerTest(unittest.TestCase):
+    suite = None
+
+    def start_cluster(self, nodes):
+        directory = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.cluster = pacemaker_cluster.Cluster(pacemaker_cluster.system(self.suite), directory, nodes)
+        self.addCleanup(self.cluster.down)
+        self.cluster.up()
+
+    def type(self, command, on='node1', node=''):
+        return self.cluster.machines[on].read('bash', '-ec', command.replace('NODE', node))
+
+    def type_everywhere(self, command):
+        return [self.type(command, on=name) for name in self.cluster.machines]
+
+    def wait_for_all_members(self, command):
+        """And for quorum, without which the command fails."""
+        wait_until(lambda: all(name in said for said in self.type_everywhere(command) for name in self.cluster.machines),
+                   SETTLE_SECONDS, 'all nodes have joined', pause=1)
+
+    def restart_the_whole_cluster(self):
+        test, _, _, _, restart, _, look, finish = steps(RUNBOOK['Restarts'])
+        for said in self.type_everywhere(*inline(test, 'corosync -t')):
+            self.assertEqual(said.splitlines()[-1], '0')
+        for line in block(restart, 'sh').splitlines():
+            if 'if you have a quorum device' not in line:
+                self.type_everywhere(line)
+        self.wait_for_all_members(*inline(look, 'corosync-'))
+        self.assertEqual(set(self.type_everywhere('systemctl is-active pacemaker || true')), {'inactive'},
+                         'it would have fenced a node that does not join')
+        self.assertEqual(self.cluster.running(), [])
+        self.type_everywhere(*inline(finish, 'systemctl '))
+
+    def assert_a_restart_fences_nobody(self):
+        self.cluster.fenced.clear()
+        self.restart_the_whole_cluster()
+        self.cluster.wait_for_service(*self.cluster.machines)
+        self.cluster.wait_until_idle()
+        self.assertEqual(self.cluster.fenced, [])
+
+    def test_a_split_pair_whose_fencing_fails_keeps_the_chosen_node(self):
+        self.start_cluster(2)
+        cluster = self.cluster
+        cluster.break_the_switch()
+        check, _, fix = RUNBOOK['CorosyncSplitBrain'].partition('**Fix:**')
+        history, = inline(check, 'stonith_admin ')
+        wait_until(lambda: re.search('node2.*(pending|failed)', self.type(history)), SETTLE_SECONDS,
+                   'the check shows that the fencing has not succeeded', pause=1)
+        self.assertEqual(cluster.running(), ['node2'])
+
+        _, switch_off, confirm, repair, start, _ = steps(fix)
+        self.assertIn('Switch off the power', switch_off)
+        cluster.power_off('node2')
+        self.type(*inline(confirm, 'stonith_admin '), node='node2')
+        cluster.wait_for_service('node1')
+        self.assertIn('repair the network', repair)
+        cluster.repair_the_switch()
+
+        self.assertIn('(#starts)', start)
+        cluster.power_on('node2')
+        starts = steps(RUNBOOK['Starts'])[-1]
+        self.type(*inline(starts, 'systemctl '), on='node2')
+        self.wait_for_all_members('corosync-quorumtool -s')
+        self.type('systemctl start ' + inline(starts, 'pacemaker')[0], on='node2')
+        cluster.wait_for_service('node2')  # which it prefers
+        cluster.wait_until_idle()
+        self.assertEqual(cluster.fenced, [])
+        self.assert_a_restart_fences_nobody()
+
+    def confirm_the_dead_node(self):
+        wait_until(lambda: self.cluster.fenced.count('node3') > 1, SETTLE_SECONDS, 'the fencing keeps failing')
+        self.assertRegex(self.type(*inline(RUNBOOK['Pacemaker'], 'crm_mon ')), 'node3.*UNCLEAN')
+        self.assertEqual(self.cluster.running(), [])
+        self.type(*inline(RUNBOOK['Pacemaker'], 'stonith_admin '), node='node3')
+        self.cluster.wait_for_service('node1', 'node2')
+        self.cluster.wait_until_idle()
+
+    def test_a_dead_node_holds_up_each_start_until_it_is_removed(self):
+        self.start_cluster(3)
+        self.cluster.without_power.add('node3')
+        self.cluster.power_off('node3')
+        self.confirm_the_dead_node()
+
+        for host in self.cluster.machines.values():
+            host.path(pacemaker_cluster.CONF).write_text(pacemaker_cluster.conf(2))
+        self.type(inline(RUNBOOK['Changes'], 'corosync-cfgtool ')[0])
+        self.cluster.fenced.clear()
+        self.restart_the_whole_cluster()
+        self.confirm_the_dead_node()
+
+        remove, listing, *_ = inline(RUNBOOK['Pacemaker'], 'crm_node ')
+        wait_until(lambda: 'node3' not in self.type(f'{remove} && {listing}', node='node3'), SETTLE_SECONDS,
+                   'the list lacks the node', pause=1)
+        self.assert_a_restart_fences_nobody()
+
+
+if __name__ == '__main__':
+    if len(sys.argv) < 2 or sys.argv[1].startswith('-'):
+        sys.exit(__doc__)
+    if reason := machine.why_not():
+        print(f'skipped: {reason}')
+        sys.exit(77)
+    PacemakerTest.suite = sys.argv.pop(1)
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # also end the machines
+    unittest.main(verbosity=2)

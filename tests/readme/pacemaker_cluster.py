@@ -1,0 +1,148 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Booted machines with Pacemaker, one service, and a power switch that really ends a node.
+
+One network switch carries corosync and the requests to the power switch. Pacemaker has its default options.
+"""
+
+import os
+import pathlib
+import shutil
+import signal
+import socketserver
+import subprocess
+import threading
+
+import bootstrap
+import machine
+import namespaces
+from lab import corosync_conf
+from networks import EmptyNetwork
+from waiting import wait_until
+
+PACKAGES = ['systemd', 'systemd-sysv', 'dbus', 'iproute2', 'corosync', 'pacemaker', 'pacemaker-cli-utils',
+            'pacemaker-resource-agents']
+CONF = '/etc/corosync/corosync.conf'
+DISK = ('etc/corosync', 'var/lib/corosync', 'var/lib/pacemaker')  # what a node keeps while it is off
+POWER_ADDRESS, POWER_PORT = '10.77.0.100', 623
+
+# The election of the first DC alone takes 20 s.
+SETTLE_SECONDS = 120
+
+RESOURCES = f'''<resources>
+  <primitive id="service" class="ocf" provider="pacemaker" type="Dummy"/>
+  <primitive id="power" class="stonith" type="fence_switch">
+    <instance_attributes id="options">
+      <nvpair id="address" name="switch_address" value="{POWER_ADDRESS}"/>
+      <nvpair id="port" name="switch_port" value="{POWER_PORT}"/>
+      <nvpair id="hosts" name="pcmk_host_check" value="none"/>
+    </instance_attributes>
+  </primitive>
+</resources>'''
+
+
+def system(suite):
+    """As after `pcs cluster setup`, the cluster does not start at boot."""
+    return bootstrap.kept(suite, machine.ROOT / 'build' / 'machines' / f'pacemaker-{suite}', PACKAGES,
+                          '--customize-hook=chroot "$1" systemctl disable corosync pacemaker')
+
+
+def conf(nodes):
+    """With corosync's own token timeout."""
+    return corosync_conf(nodes, totem={'token': None}, quorum={'two_node': 1} if nodes == 2 else {})
+
+
+class Cluster:
+    def __init__(self, root, directory, nodes):
+        self.names = [f'node{number}' for number in range(1, nodes + 1)]
+        self.machines = {}  # those that are on
+        self.fenced = []  # each node that Pacemaker has asked the power switch to end
+        self.without_power = set()  # their fence devices do not answer
+        self._root, self._directory = root, directory
+        self._disks = {}
+        self._switch = EmptyNetwork()
+        self._on_switch('link add net up type bridge')
+        self._on_switch(f'address add {POWER_ADDRESS}/24 dev net')
+        with namespaces.network_of(self._switch.holder(1)):
+            self._power = socketserver.TCPServer((POWER_ADDRESS, POWER_PORT), self._answer_the_agent)
+        threading.Thread(target=self._power.serve_forever, daemon=True).start()
+
+    def up(self):
+        """Returns when the service runs on the last node."""
+        key = os.urandom(128)
+        for name in self.names:
+            host = self.power_on(name)
+            host.path(CONF).write_text(conf(len(self.names)))
+            host.path('/etc/corosync/authkey').write_bytes(key)
+        for host in self.machines.values():
+            host.run('systemctl', 'start', 'corosync', 'pacemaker')
+        self.wait_until_idle()
+        host.run('cibadmin', '--create', '--scope', 'resources', '--xml-text', RESOURCES)
+        host.run('crm_resource', '--resource', 'service', '--move', '--node', self.names[-1])
+        self.wait_for_service(self.names[-1])
+
+    def down(self):
+        self._power.shutdown()
+        self._power.server_close()
+        for name in list(self.machines):
+            self.power_off(name)
+        for disk in self._disks.values():
+            os.close(disk)
+        self._switch.down()
+
+    def power_on(self, name):
+        host = self.machines[name] = machine.Machine(self._root, self._directory / f'{name}.log')
+        # Otherwise a panic of Pacemaker would reset the kernel, which all machines share with the host.
+        host.run('sh', '-c', '[ ! -e /proc/sysrq-trigger ] || mount --bind /dev/null /proc/sysrq-trigger')
+        host.run('hostname', name)
+        shutil.copy(pathlib.Path(__file__).with_name('fence_switch'), host.path('/usr/sbin'))
+        if disk := self._disks.pop(name, None):
+            subprocess.run(['cp', '--archive', '--parents', *DISK, host.path('/')],
+                           cwd=f'/proc/{os.getpid()}/fd/{disk}', check=True)
+            os.close(disk)
+        self._on_switch(f'link add {name} up master net type veth peer net netns {host.pid}')
+        host.run('ip', 'address', 'add', f'10.77.0.{name[-1]}/24', 'dev', 'net')
+        host.run('ip', 'link', 'set', 'net', 'up')
+        return host
+
+    def power_off(self, name):
+        if host := self.machines.pop(name, None):
+            self._disks[name] = os.open(host.path('/'), os.O_DIRECTORY)  # keeps its file system
+            self._on_switch(f'link delete {name}')
+            os.kill(host.pid, signal.SIGKILL)
+            host.wait()
+
+    def break_the_switch(self):
+        for name in self.machines:
+            self._on_switch(f'link set {name} nomaster')
+
+    def repair_the_switch(self):
+        for name in self.machines:
+            self._on_switch(f'link set {name} master net')
+
+    def running(self):
+        """The nodes on which the service runs. crm_mon can miss a second copy."""
+        return [name for name, host in self.machines.items() if host.path('/run/Dummy-service.state').exists()]
+
+    def wait_for_service(self, *names):
+        """Until it runs once, on one of these nodes."""
+        wait_until(lambda: self.running() in [[name] for name in names], SETTLE_SECONDS,
+                   f'the service runs on one of {names}')
+
+    def wait_until_idle(self):
+        """Until all nodes that are on have joined, and their DC has nothing left to do."""
+        def states():
+            return sorted(host.read('crmadmin', '--quiet', '--status', name) for name, host in self.machines.items())
+        wait_until(lambda: states() == ['S_IDLE'] + ['S_NOT_DC'] * (len(self.machines) - 1), SETTLE_SECONDS,
+                   'Pacemaker is idle', pause=1)
+
+    def _answer_the_agent(self, connection, *_):
+        """A node stays off, even if Pacemaker asks for a reboot."""
+        with connection.makefile() as lines:
+            name = lines.readline().strip()
+        self.fenced.append(name)
+        if name not in self.without_power:
+            self.power_off(name)
+            connection.sendall(b'off\n')
+
+    def _on_switch(self, command):
+        subprocess.run(self._switch.command(1, 'ip', *command.split()), check=True)
