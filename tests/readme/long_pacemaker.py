@@ -40,7 +40,8 @@ class PacemakerTest(unittest.TestCase):
 
     def wait_for_all_members(self, command):
         """And for quorum, without which the command fails."""
-        wait_until(lambda: all(name in said for said in self.type_everywhere(command) for name in self.cluster.machines),
+        names = self.cluster.machines
+        wait_until(lambda: all(name in said for said in self.type_everywhere(command) for name in names),
                    SETTLE_SECONDS, 'all nodes have joined', pause=1)
 
     def restart_the_whole_cluster(self):

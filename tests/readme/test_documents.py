@@ -151,9 +151,10 @@ class MonitorFilesTest(unittest.TestCase):
         self.assertEqual(self.follow(block(self.SET_UP_MESSAGES, 'sh'))[-1], str(self.etc))
 
     def test_the_copy_for_containers_replaces_an_older_one(self):
-        (self.copy / self.FULL[0]).write_text('old')
+        name = self.FULL[0]
+        (self.copy / name).write_text('old')
         self.copy_as_for_containers()
-        self.assertEqual((self.copy / self.FULL[0]).read_text(), (ROOT / 'deploy/prometheus' / self.FULL[0]).read_text())
+        self.assertEqual((self.copy / name).read_text(), (ROOT / 'deploy/prometheus' / name).read_text())
 
     def test_an_upgrade_replaces_the_rules_of_each_case_and_can_be_undone(self):
         configure, basic, full = inline(self.NEW_RULES, '(?:install|~/prometheus-)')
