@@ -100,11 +100,12 @@ class WithoutIdsTest(FileCase):
         # A comment, so that the exporter does not take it for the file of the start.
         self.write(1, conf + '# touched\n')
         exporter = self.start_exporter(1, health.OFTEN)
+        self.finding(exporter, 'no_fault_tolerance')  # it has read the configuration
         self.wait_for_none(exporter)
         self.assertIn('Add a node', self.finding(exporter, 'no_fault_tolerance'))
         self.write(1, conf.replace('quorum {', 'quorum {\ntwo_node: 1'))
-        self.finding(exporter, 'restart_changes')
-        self.assertIn('has not loaded the edited file', self.finding(exporter, 'no_fault_tolerance'))
+        wait_until(lambda: 'has not loaded the edited file' in self.finding(exporter, 'no_fault_tolerance'),
+                   case.READ_SECONDS, 'a real edit still counts')
 
 
 class FileTest(FileCase):
