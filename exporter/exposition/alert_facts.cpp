@@ -54,7 +54,8 @@ void add_missing(const FamilySink& sink, const model::View& view, SteadyTime now
   const auto since = view.state().present.value().quorate_since.value_or(now);
   for (const auto& [id, node] : view.state().nodes) {
     if (node.name && view.member(id) == false) {
-      missing.add(in_seconds(now - std::max(since, node.last_left.value_or(since))),
+      const SteadyTime left = std::max(since, node.last_left.value_or(since));
+      missing.add(in_seconds(std::max(now - left, Duration::zero())),
                   {{"node_id", to_string(id)}, {"node", *node.name}});
     }
   }
