@@ -10,7 +10,9 @@ import re
 import signal
 import sys
 import tempfile
+import time
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 
 sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / name) for name in ('harness', 'package')]
 
@@ -21,6 +23,7 @@ from pacemaker_cluster import SETTLE_SECONDS
 from waiting import wait_until
 
 RUNBOOK = dict(re.findall(r'(?ms)^## (\w+)\n(.*?)(?=^## |\Z)', (machine.ROOT / 'docs/runbook.md').read_text()))
+READING_SECONDS = 15  # a person's pause between two commands
 
 
 class PacemakerTest(unittest.TestCase):
@@ -43,6 +46,15 @@ class PacemakerTest(unittest.TestCase):
         names = self.cluster.machines
         wait_until(lambda: all(name in said for said in self.type_everywhere(command) for name in names),
                    SETTLE_SECONDS, 'all nodes have joined', pause=1)
+
+    def start_nodes(self, *names):
+        """Without pcs and crmsh, and without a quorum device."""
+        commands = inline(steps(RUNBOOK['Starts'])[-1], 'systemctl ')
+        self.assertTrue(commands)
+        for command in commands:
+            with ThreadPoolExecutor() as shells:
+                list(shells.map(self.type, [command.replace(' corosync-qdevice', '')] * len(names), names))
+            time.sleep(READING_SECONDS)
 
     def restart_the_whole_cluster(self):
         test, _, _, _, restart, _, look, finish = steps(RUNBOOK['Restarts'])
@@ -84,14 +96,62 @@ class PacemakerTest(unittest.TestCase):
 
         self.assertIn('(#starts)', start)
         cluster.power_on('node2')
-        starts = steps(RUNBOOK['Starts'])[-1]
-        self.type(*inline(starts, 'systemctl '), on='node2')
-        self.wait_for_all_members('corosync-quorumtool -s')
-        self.type('systemctl start ' + inline(starts, 'pacemaker')[0], on='node2')
+        self.start_nodes('node2')
         cluster.wait_for_service('node2')  # which it prefers
         cluster.wait_until_idle()
         self.assertEqual(cluster.fenced, [])
         self.assert_a_restart_fences_nobody()
+
+    def test_two_crashed_nodes_return_beside_a_survivor_and_are_not_fenced(self):
+        self.start_cluster(3)
+        cluster = self.cluster
+        survivor = self.type('crmadmin --quiet --dc_lookup').strip()  # a DC fences soonest
+        crashed = [name for name in cluster.names if name != survivor]
+        for name in crashed:
+            cluster.power_off(name)
+        wait_until(lambda: 'WITHOUT quorum' in self.type('crm_mon -1', on=survivor) and not cluster.running(),
+                   SETTLE_SECONDS, 'the survivor has no quorum, and runs no service', pause=1)
+
+        find, start, *_ = steps(RUNBOOK['CorosyncClusterQuorumLost'])
+        self.assertRegex(self.type(inline(find, 'corosync-')[0] + ' || true', on=survivor), 'Quorate: +No')
+        for name in crashed:
+            cluster.power_on(name)
+        time.sleep(READING_SECONDS)
+        self.assertIn('(#starts)', start)
+        self.start_nodes(*crashed)
+        self.assertEqual(cluster.fenced, [])
+        cluster.wait_for_service('node3')
+        cluster.wait_until_idle()
+        self.assertEqual(cluster.fenced, [])
+
+    def boot_only_corosync_of_one_node(self):
+        """After a power cut, which the other nodes and their fence devices have not survived."""
+        self.cluster.without_power.update(self.cluster.names[1:])
+        for name in self.cluster.names:
+            self.cluster.power_off(name)
+        self.cluster.power_on('node1')
+        self.type('systemctl start corosync')
+
+    def follow(self, step, *starts):
+        """Its commands with these beginnings, and its link to the confirmation of the lost nodes, in their order."""
+        for command, link in re.findall(r'`([^`]+)`|\[(confirm)[^]]*\]\(#pacemaker\)', step):
+            if link or command.startswith(starts):
+                time.sleep(READING_SECONDS)
+                for lost in self.cluster.names[1:] if link else ['']:
+                    self.type(inline(RUNBOOK['Pacemaker'], 'stonith_admin ')[0] if link else command, node=lost)
+
+    def test_the_end_of_waiting_for_all_starts_the_service(self):
+        self.start_cluster(2)
+        self.boot_only_corosync_of_one_node()
+        self.follow(RUNBOOK['CorosyncWaitingForAll'], 'systemctl ', 'corosync-cmapctl ')
+        self.cluster.wait_for_service('node1')
+
+    def test_a_forced_quorum_starts_the_service(self):
+        self.start_cluster(3)
+        self.boot_only_corosync_of_one_node()
+        _, _, force, confirm, _ = steps(RUNBOOK['CorosyncClusterQuorumLost'].partition('force the quorum:')[2])
+        self.follow(force.replace('VOTES', '1') + confirm, 'systemctl ', 'corosync-quorumtool ')
+        self.cluster.wait_for_service('node1')
 
     def confirm_the_dead_node(self):
         wait_until(lambda: self.cluster.fenced.count('node3') > 1, SETTLE_SECONDS, 'the fencing keeps failing')
