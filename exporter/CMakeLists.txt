@@ -59,7 +59,6 @@ add_library(kernel STATIC kernel/sock_diag.cpp)
 target_link_libraries(kernel PUBLIC base)
 
 add_library(clients STATIC
-  clients/client_processes.cpp
   clients/client_sockets.cpp
   clients/client_watch.cpp)
 target_link_libraries(clients PUBLIC kernel model system)
@@ -76,6 +75,7 @@ add_library(config STATIC
   config/in_force.cpp
   config/key_values.cpp
   config/keys.cpp
+  config/known_keys.cpp
   config/mount.cpp
   config/next_start.cpp
   config/parser.cpp
@@ -96,7 +96,6 @@ add_library(watch STATIC
   watch/attempts.cpp
   watch/cfg_reader.cpp
   watch/cleared_counters.cpp
-  watch/client_queues.cpp
   watch/cmap_reader.cpp
   watch/collector.cpp
   watch/configuration_reader.cpp

@@ -82,6 +82,11 @@ add_test(NAME flow_control_is_found
   COMMAND sh -c "nm --dynamic --defined-only '$<TARGET_FILE:corosync-exporter>' | grep -x '[0-9a-f]* T qb_ipcc_sendv_recv'")
 set_tests_properties(flow_control_is_found PROPERTIES LABELS static TIMEOUT 120)
 
+# Listing keys can crash corosync (config/known_keys.h). The portable program has the names of its imports as text.
+add_test(NAME no_key_is_listed
+  COMMAND sh -c "grep -qa cmap_get \"$0\" && ! grep -ao 'cmap_iter_[a-z]*' \"$0\"" $<TARGET_FILE:corosync-exporter>)
+set_tests_properties(no_key_is_listed PROPERTIES LABELS static TIMEOUT 120)
+
 string(REPLACE "." "\\." version_pattern ${COROSYNC_EXPORTER_VERSION})
 add_test(NAME version COMMAND corosync-exporter --version)
 set_tests_properties(version PROPERTIES

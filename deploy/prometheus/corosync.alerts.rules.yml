@@ -991,19 +991,22 @@ groups:
             Stop no other node, and find out why that process hangs.
           runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncclientstuck
 
-      # A client that reads too slowly, or one beside an older exporter.
+      # A client that reads too slowly.
       - alert: CorosyncClientStuck
         expr: |
-          (corosync_ipc_queued_messages > 0 unless on (job, instance) instance:corosync_ipc_unread:seconds)
+          (
+            (sum by (job, instance) (corosync_ipc_queued_messages) unless instance:corosync_ipc_unread:seconds)
+            * on (job, instance) group_right corosync_up > 0
+          )
           * on (job, instance) group_left (cluster) instance:corosync_cluster:info
         for: 2m
         labels:
           severity: warning
         annotations:
-          summary: A client does not read its messages, so corosync may run out of memory.
+          summary: A client falls behind, so corosync may run out of memory.
           description: >-
-            Corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} holds {{ $value | printf "%.0f" }} messages for {{ $labels.process }}.
-            Find out why that process hangs, and watch corosync's memory.
+            A client of corosync on {{ $labels.instance }} of cluster {{ $labels.cluster }} does not keep up with its messages.
+            Find out why that process is slow, and watch corosync's memory.
           runbook_url: http://{{ reReplaceAll "^[^:]+$|]$" "$0:10056" $labels.instance }}/runbook#corosyncclientstuck
 
   # These wait for five minutes or more, and read many series, so once a minute is enough.

@@ -26,7 +26,7 @@ scrape_configs:
     # rename the exporter's, and alerts would be missing or wrong. Keep this step last.
     relabel_configs:
       - action: labeldrop
-        regex: check|cluster_name|flag|link|message|node|node_id|phase|process|quorum|reason|ring|severity|source
+        regex: check|cluster_name|flag|link|message|node|node_id|phase|quorum|reason|ring|severity|source
     # If the exporters use --web.config.file:
     #   scheme: https
     #   basic_auth: {username: prometheus, password_file: /etc/prometheus/corosync.password}

@@ -30,6 +30,15 @@ std::string_view service_of(const kernel::UnixSocket& socket) {
   return found != services.end() ? *found : "";
 }
 
+// Keeps those with the highest rank.
+template <class Listed, class Rank>
+void shorten(Listed& listed, Rank rank) {
+  while (listed.size() > ClientSockets::most_listed) {
+    listed.erase(
+        std::ranges::min_element(listed, {}, [&](const auto& one) { return rank(one.first); }));
+  }
+}
+
 }  // namespace
 
 bool ClientSockets::see_all(const std::vector<kernel::UnixSocket>& sockets,
@@ -65,7 +74,8 @@ bool ClientSockets::see_all(const std::vector<kernel::UnixSocket>& sockets,
     connection = known != before.end()
                      ? known->second
                      : Connection{.service = client->second, .started_by = started_by};
-    see(socket.inode, socket.unread, now);
+    see(socket.inode, connection.service == model::Clients::watched_service ? socket.unread : 0,
+        now);
     if (connection.unread > 0 && !connection.still) {
       connection.still = Duration::zero();
     }
@@ -89,27 +99,31 @@ void ClientSockets::see(kernel::Inode inode, std::optional<std::uint32_t> unread
     return;
   }
   Connection& connection = connections_.at(inode);
-  // corosync-quorumtool -m always leaves the last message of votequorum unread (monitor_status).
-  // Each new membership sends two. A datagram socket does not show how many wait.
-  if (connection.service == "votequorum" && (*unread == 1 || !shows_reads_)) {
-    unread = 0;
+  if (!shows_reads_) {  // the kernel shows the size of the first message
+    unread = std::min(*unread, 1U);
   }
   const std::uint32_t before = std::exchange(connection.unread, *unread);
   const Duration passed = now - std::exchange(connection.seen, now);
   if (before == 0 || *unread == 0) {
-    connection.waiting = {};
+    connection.behind = connection.watched = {};
     connection.still.reset();
+    connection.is_slow = false;
     return;
   }
-  // If the exporter itself got no CPU time, the client may have read much meanwhile.
+  // If the exporter itself got no CPU time, or polls rarely, the client may have read much
+  // meanwhile.
   constexpr std::chrono::milliseconds longest_gap{250};
   const Duration observed = std::min<Duration>(passed, longest_gap);
-  connection.waiting += observed;
+  connection.watched += observed;
+  connection.behind += std::min<Duration>(passed, behind_after / 3);
   if (*unread < before) {
     // A client that reads and stays behind gets no quick looks until the next look at all.
-    connection.still = connection.waiting < stuck_after ? std::optional{Duration{}} : std::nullopt;
+    connection.still = connection.watched < stuck_after ? std::optional{Duration{}} : std::nullopt;
   } else if (connection.still) {
     *connection.still += *connection.still < stuck_after ? observed : passed;
+  }
+  if (connection.behind >= behind_after && !is_stuck(connection)) {
+    connection.is_slow = true;
   }
 }
 
@@ -117,8 +131,14 @@ void ClientSockets::excuse_suspects() {
   for (const kernel::Inode inode : suspects()) {
     Connection& connection = connections_.at(inode);
     connection.still.reset();
-    connection.waiting = connection.waiting < stuck_after ? Duration{} : connection.waiting;
+    if (connection.behind < behind_after) {
+      connection.behind = connection.watched = {};
+    }
   }
+}
+
+bool ClientSockets::is_stuck(const Connection& connection) const {
+  return shows_reads_ && connection.still >= stuck_after;
 }
 
 bool ClientSockets::has_unread() const {
@@ -126,29 +146,33 @@ bool ClientSockets::has_unread() const {
 }
 
 model::Clients ClientSockets::clients() const {
-  model::Clients clients{.shows_reads = shows_reads_};
+  model::Clients clients;
   for (const std::string_view service : services_) {
-    clients.services[std::string{service}] = {};
+    clients.connections[std::string{service}] = 0;
   }
+  Duration longest{};
   for (const auto& [inode, connection] : connections_) {
-    const std::string name{connection.service};
-    const Duration unread_for = shows_reads_ ? connection.still.value_or(Duration{}) : Duration{};
-    model::Clients::Service& service = clients.services[name];
-    ++service.connections;
-    service.unread_for = std::max(service.unread_for, unread_for);
+    ++clients.connections[std::string{connection.service}];
+    longest = std::max(longest, connection.still.value_or(Duration{}));
     if (connection.seen < connection.started_by) {
       continue;
     }
-    clients.is_one_behind = clients.is_one_behind || connection.waiting >= stuck_after;
-    if (unread_for >= stuck_after) {
-      clients.stuck[inode] = {.service = name, .unread_for = unread_for};
+    if (is_stuck(connection)) {
+      clients.stuck[inode] = *connection.still;
+    }
+    if (connection.behind >= behind_after) {
+      clients.queued = clients.queued.value_or(0) + connection.unread;
+    }
+    if (connection.is_slow) {
+      clients.behind[inode] = connection.unread;
     }
   }
-  // The oldest stay, so that none seems to recover.
-  while (clients.stuck.size() > most_stuck) {
-    clients.stuck.erase(std::ranges::min_element(
-        clients.stuck, {}, [](const auto& one) { return one.second.unread_for; }));
+  if (shows_reads_) {
+    clients.unread_for = longest;
   }
+  // The oldest stay, so that none seems to recover.
+  shorten(clients.stuck, [this](kernel::Inode inode) { return connections_.at(inode).still; });
+  shorten(clients.behind, [this](kernel::Inode inode) { return connections_.at(inode).behind; });
   return clients;
 }
 

@@ -10,8 +10,12 @@
 
 namespace corosync_exporter::clients {
 
-ClientWatch::ClientWatch(EventLoop& loop, const model::ClusterState& state, Report report)
-    : state_{state}, report_{std::move(report)}, next_look_{loop, [this] { look_at_suspects(); }} {}
+ClientWatch::ClientWatch(EventLoop& loop, const model::ClusterState& state, bool shows_queues,
+                         Report report)
+    : state_{state},
+      shows_queues_{shows_queues},
+      report_{std::move(report)},
+      next_look_{loop, [this] { look_at_suspects(); }} {}
 
 void ClientWatch::poll() {
   const SteadyTime now = current_moment().steady;
@@ -27,7 +31,7 @@ void ClientWatch::poll() {
     fail(error);
     return;
   }
-  report_(model::ClientsSeen{.clients = sockets_.clients()});
+  report_clients();
 }
 
 void ClientWatch::forget() {
@@ -66,8 +70,8 @@ void ClientWatch::look_at_suspects() {
     return;
   }
   plan_next_look();
-  if (auto clients = sockets_.clients(); clients.stuck.size() != stuck_before) {
-    report_(model::ClientsSeen{.clients = std::move(clients)});
+  if (sockets_.clients().stuck.size() != stuck_before) {
+    report_clients();
   }
 }
 
@@ -79,6 +83,15 @@ void ClientWatch::plan_next_look() {
   if (!sockets_.suspects().empty()) {
     next_look_.start(ClientSockets::look_every);
   }
+}
+
+void ClientWatch::report_clients() {
+  model::Clients clients = sockets_.clients();
+  if (!shows_queues_) {
+    clients.queued.reset();
+    clients.behind.clear();
+  }
+  report_(model::ClientsSeen{.clients = std::move(clients)});
 }
 
 void ClientWatch::fail(const std::exception& error) {

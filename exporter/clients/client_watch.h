@@ -22,8 +22,8 @@ class ClientWatch {
  public:
   using Report = std::function<void(model::Event)>;
 
-  // `state` must outlive it.
-  ClientWatch(EventLoop& loop, const model::ClusterState& state, Report report);
+  // `state` must outlive it. `shows_queues`: it also reports the clients that are behind.
+  ClientWatch(EventLoop& loop, const model::ClusterState& state, bool shows_queues, Report report);
 
   // Call it once for each poll, after its readings.
   void poll();
@@ -37,16 +37,18 @@ class ClientWatch {
   [[nodiscard]] bool may_have_changed(SteadyTime now);
   void look_at_suspects();
   void plan_next_look();
+  void report_clients();
   void fail(const std::exception& error);
 
   const model::ClusterState& state_;
+  const bool shows_queues_;
   const Report report_;
   std::optional<kernel::SockDiag> kernel_;  // empty after a failure
   ClientSockets sockets_;
   Activity activity_{};
   bool was_active_ = true;
   WholeReadings whole_;
-  Timer next_look_;
+  KernelTimer next_look_;  // libqb's own timers spin through their last millisecond
 };
 
 }  // namespace corosync_exporter::clients

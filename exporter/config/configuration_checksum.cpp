@@ -2,10 +2,12 @@
 #include "config/configuration_checksum.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "config/cmap_keys.h"
 #include "config/defaults.h"
+#include "config/known_keys.h"
 
 namespace corosync_exporter::config {
 namespace {
@@ -21,19 +23,10 @@ constexpr std::array<std::string_view, 6> not_compared{
 
 using Values = Keys;
 
-bool is_counted(std::string_view key) {
-  if (const auto node = parse_nodelist_key(key)) {
-    return std::ranges::count(compared_node_fields, node->field) > 0;
-  }
-  const auto is_below = [&](const char* prefix) { return key.starts_with(prefix); };
-  return std::ranges::count(compared_quorum_keys, key) > 0 ||
-         (std::ranges::any_of(compared_prefixes, is_below) && is_compared(key));
-}
-
 Values values_to_compare(const Keys& keys, Dialect dialect) {
   Values values;
   for (const auto& [key, value] : keys) {
-    if (is_counted(key) && value != default_of(keys, key, dialect) &&
+    if (is_compared(key) && value != default_of(keys, key, dialect) &&
         !is_unused(keys, key, dialect)) {
       values[key] = value;
     }
@@ -86,10 +79,12 @@ bool is_superseded(std::string_view key, const Values& values) {
 }  // namespace
 
 bool is_compared(std::string_view key) {
-  const bool is_of_an_interface = key.find(".interface.") != std::string_view::npos;
-  return std::ranges::find(not_compared, key) == not_compared.end() &&
-         !(is_of_an_interface &&
-           (key.starts_with(runtime_prefix) || key.ends_with(".bindnetaddr")));
+  if (const auto node = parse_nodelist_key(key)) {
+    return std::ranges::count(compared_node_fields, node->field) > 0;
+  }
+  return std::ranges::count(compared_quorum_keys, key) > 0 ||
+         (is_known_in_totem(key) && std::ranges::count(not_compared, key) == 0 &&
+          !key.ends_with(".bindnetaddr"));
 }
 
 std::uint64_t checksum_of(const Keys& keys, Dialect dialect) {

@@ -8,6 +8,7 @@
 
 #include "config/defaults.h"
 #include "config/key_values.h"
+#include "config/known_keys.h"
 #include "model/qnetd_host.h"
 
 namespace corosync_exporter::config {
@@ -15,45 +16,6 @@ namespace {
 
 using std::string_view;
 
-// The settings below totem that a reload applies: totem_volatile_config_read in corosync's
-// exec/totemconfig.c, and totemknet_refresh_config in exec/totemknet.c.
-constexpr auto reloaded_in_totem =
-    std::to_array<string_view>({"token",
-                                "token_coefficient",
-                                "token_warning",
-                                "token_retransmit",
-                                "hold",
-                                "token_retransmits_before_loss_const",
-                                "join",
-                                "send_join",
-                                "consensus",
-                                "merge",
-                                "downcheck",
-                                "fail_recv_const",
-                                "seqno_unchanged_const",
-                                "heartbeat_failures_allowed",
-                                "max_network_delay",
-                                "window_size",
-                                "max_messages",
-                                "miss_count_const",
-                                "block_unlisted_ips",
-                                "cancel_token_hold_on_retransmit",
-                                "rrp_token_expired_timeout",
-                                "rrp_problem_count_timeout",
-                                "rrp_problem_count_threshold",
-                                "rrp_problem_count_mcast_threshold",
-                                "rrp_autorecovery_check_timeout",
-                                "config_version",
-                                "knet_pmtud_interval",
-                                "knet_mtu",
-                                "knet_compression_model",
-                                "knet_compression_level",
-                                "knet_compression_threshold",
-                                "knet_link_priority",
-                                "knet_ping_interval",
-                                "knet_ping_timeout",
-                                "knet_ping_precision",
-                                "knet_pong_count"});
 constexpr auto of_crypto = std::to_array<string_view>(
     {"secauth", "crypto_cipher", "crypto_hash", "crypto_model", "keyfile", "key"});
 // The options that votequorum reads only at its start: votequorum_readconfig in exec/votequorum.c.
@@ -297,7 +259,7 @@ bool is_reloadable(const InForce& state, const Keys& next, string_view key) {
   const auto link = link_of(key);
   const bool is_of_a_new_or_removed_link =
       link && !(has_link(state.keys, *link) && has_link(next, *link));
-  return has_name(key, reloaded_in_totem) || (is_knet && is_of_a_new_or_removed_link) ||
+  return is_reloaded_in_totem(name_in(key)) || (is_knet && is_of_a_new_or_removed_link) ||
          (is_knet && state.reloads_crypto && has_name(key, of_crypto));
 }
 
@@ -316,7 +278,7 @@ bool needs_restart(const InForce& state, const Keys& next, string_view key) {
 }
 
 bool is_settable(string_view key) {
-  return (key.starts_with("totem.") && has_name(key, reloaded_in_totem)) ||
+  return (key.starts_with("totem.") && is_reloaded_in_totem(name_in(key))) ||
          key == "quorum.expected_votes" || key == "quorum.two_node" || key == "quorum.votes" ||
          key.starts_with("quorum.device.");
 }
@@ -372,6 +334,15 @@ InForce after_loading(InForce state, const Keys& loaded) {
     }
   }
   return next;
+}
+
+InForce with_unknown_lines(InForce state, const Keys& loaded) {
+  for (const auto& [key, value] : loaded) {
+    if (key.starts_with("totem.") && !is_known_in_totem(key)) {
+      state.keys.emplace(key, value);
+    }
+  }
+  return state;
 }
 
 InForce corrected(InForce state, const Observed& observed) {

@@ -38,6 +38,7 @@ std::string concealed(std::string_view key, std::string value) {
 
 std::string node_prefix(std::size_t position) { return fmt::format("nodelist.node.{}.", position); }
 std::string link_prefix(int link) { return fmt::format("{}{}.", interfaces, link); }
+std::string member_prefix(int link) { return link_prefix(link) + "member."; }
 std::string address_field(int link) { return fmt::format("ring{}_addr", link); }
 
 std::string_view name_in(std::string_view key) { return key.substr(key.rfind('.') + 1); }
@@ -68,7 +69,7 @@ std::map<std::size_t, Keys> nodes_in(const Keys& keys) {
 
 void sort_members(Keys& keys) {
   for (int link = 0; link < most_links; ++link) {
-    const std::string prefix = link_prefix(link) + "member.";
+    const std::string prefix = member_prefix(link);
     const Keys members = keys_below(keys, prefix);
     std::multiset<std::string> addresses;
     for (const auto& [number, address] : members) {

@@ -31,6 +31,8 @@ inline constexpr int most_links = 8;
 [[nodiscard]] std::string node_prefix(std::size_t position);
 // "totem.interface.1."
 [[nodiscard]] std::string link_prefix(int link);
+// "totem.interface.1.member.", which a count from 0 follows
+[[nodiscard]] std::string member_prefix(int link);
 // "ring1_addr"
 [[nodiscard]] std::string address_field(int link);
 

@@ -404,24 +404,24 @@ void add_totem(const FamilySink& sink, const Totem& totem) {
   add_settings(sink, totem.settings);
   add_known(sink, "corosync_ipc_connections", totem.ipc_connections);
   add_known(sink, "corosync_ipc_closed_total", totem.ipc_closed);
-  Family queued{"corosync_ipc_queued_messages"};
-  for (const auto& [client, held] : totem.queued) {
-    queued.add(number(held), {{"process", client}});
-  }
-  queued.give_to(sink);
 }
 
 void add_clients(const FamilySink& sink, const Clients& clients) {
+  if (clients.queued) {
+    Family{"corosync_ipc_queued_messages"}
+        .add(number(*clients.queued), {{"service", Clients::watched_service}})
+        .give_to(sink);
+  }
   Family connections{"corosync_ipc_clients"};
-  Family unread{"corosync_ipc_unread_seconds"};
-  for (const auto& [name, service] : clients.services) {
-    connections.add(number(service.connections), {{"service", name}});
-    if (clients.shows_reads) {
-      unread.add(in_seconds(service.unread_for), {{"service", name}});
-    }
+  for (const auto& [service, count] : clients.connections) {
+    connections.add(number(count), {{"service", service}});
   }
   connections.give_to(sink);
-  unread.give_to(sink);
+  if (clients.unread_for) {
+    Family{"corosync_ipc_unread_seconds"}
+        .add(in_seconds(*clients.unread_for), {{"service", Clients::watched_service}})
+        .give_to(sink);
+  }
 }
 
 void add_resets(const FamilySink& sink, const Resets& resets) {

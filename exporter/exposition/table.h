@@ -490,7 +490,8 @@ inline constexpr auto totem_table = std::to_array<Description>({
      .lifetime = Lifetime::reading,
      .help =
          "Checksum of the active configuration; nodes with the same configuration have the same.",
-     .more = "It covers `totem`, `nodelist` and `quorum`, without secrets and the settings of "
+     .more = "It covers the settings that corosync knows in `totem`, `nodelist` and `quorum`, "
+             "without secrets and those of "
              "single nodes. Order, written defaults and unused settings do not matter. It is "
              "absent while [a setting is unknown](corosync-conf.md#after-a-reload)."},
     {.name = "corosync_config_last_reload_successful",
@@ -513,13 +514,10 @@ inline constexpr auto totem_table = std::to_array<Description>({
      .help = "Closed connections of clients to corosync.",
      .key = "stats.ipcs.global.closed"},
     {.name = "corosync_ipc_queued_messages",
-     .labels = "process",
+     .labels = "service",
      .lifetime = Lifetime::reading,
-     .help =
-         "Messages that corosync holds for clients of that name, because they do not read them.",
-     .more = "Only the eight longest queues of clients of CPG, from corosync 3.1.7 on, and [only "
-             "while one is behind](clients.md#the-risk-to-corosync).",
-     .key = "stats.ipcs.…queued"},
+     .help = "Unread messages of the clients that are behind, as a lower bound.",
+     .more = "`service` is `cpg`. Present only while a client is [behind](clients.md)."},
     {.name = "corosync_ipc_clients",
      .labels = "service",
      .lifetime = Lifetime::reading,
@@ -529,7 +527,7 @@ inline constexpr auto totem_table = std::to_array<Description>({
      .labels = "service",
      .lifetime = Lifetime::reading,
      .help = "The longest time for which a client has read none of the messages that wait for it.",
-     .more = "As far as observed; 0 while all read. One message of votequorum does not count. "
+     .more = "`service` is `cpg`. As far as observed; 0 while all read. "
              "Absent with `qb_ipc_type: socket`."},
 });
 

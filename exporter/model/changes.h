@@ -96,12 +96,12 @@ struct Signs {
   bool operator==(const Signs&) const = default;
 };
 
-// The kernel shows a client's service and socket. Only corosync knows the name of its process, and
-// tells it once it holds messages in its memory. Nothing relates the two.
+// A client of corosync. A stored record may have only its `process`, or another service than cpg.
 struct Client {
   std::string process{};
   std::string service{};
   std::uint32_t socket = 0;
+  bool is_behind = false;  // it may read, but too slowly
   bool operator==(const Client&) const = default;
 };
 

@@ -262,7 +262,6 @@ struct Totem {
   bool records_pauses = true;             // false if this corosync may be too old for that
   std::optional<std::uint64_t> ipc_connections{};
   std::optional<std::uint64_t> ipc_closed{};
-  std::map<std::string, std::uint64_t> queued{};  // messages that stuck clients do not read
   Settings settings{};
   std::chrono::milliseconds lag{};  // how old the counters may be when they are read
   bool operator==(const Totem&) const = default;
@@ -272,22 +271,20 @@ struct Totem {
 
 // ---- Clients ----
 
-// The connections of other programs to corosync, as the kernel shows them.
+// The connections of other programs to corosync, as the kernel shows them. Only those of CPG can be
+// stuck or behind, because only they make peers wait. The inode of its socket identifies each.
 struct Clients {
-  struct Service {
-    std::uint64_t connections = 0;
-    Duration unread_for{};  // the longest time for which one has read none of what waits for it
-    bool operator==(const Service&) const = default;
-  };
-  struct Stuck {
-    std::string service{};
-    Duration unread_for{};
-    bool operator==(const Stuck&) const = default;
-  };
-  std::map<std::string, Service> services{};
-  std::map<std::uint32_t, Stuck> stuck{};  // by the inode of the client's socket
-  bool is_one_behind = false;              // its queue does not get empty, although it may read
-  bool shows_reads = true;                 // not with `qb_ipc_type: socket`
+  static constexpr const char* watched_service = "cpg";
+
+  std::map<std::string, std::uint64_t> connections{};  // by service
+  // The longest time for which one has read none of what waits for it. Unknown with
+  // `qb_ipc_type: socket`.
+  std::optional<Duration> unread_for{};
+  std::map<std::uint32_t, Duration> stuck{};  // that time
+  // The unread messages of all whose queues do not get empty, as far as the kernel shows them.
+  // Corosync may hold many more.
+  std::optional<std::uint64_t> queued{};
+  std::map<std::uint32_t, std::uint64_t> behind{};  // the same for each, unless it is only stuck
   bool operator==(const Clients&) const = default;
 };
 

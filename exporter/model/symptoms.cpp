@@ -166,7 +166,6 @@ void Symptoms::see_totem(const Totem& totem, const Present& before, SteadyTime n
     found_.push_back(
         {.kind = was_faulty ? ChangeKind::network_fault_over : ChangeKind::network_fault});
   }
-  see_queues(totem, before);
   if (const auto burst = Retransmits{before.retransmits}.see(totem, now)) {
     found_.push_back({.kind = ChangeKind::retransmits,
                       .lasted = burst->lasted,
@@ -216,30 +215,22 @@ void Symptoms::see_pauses(const Totem& totem, const Totem& before) {
 }
 
 void Symptoms::see_clients(const Clients& clients, const Present& before) {
-  const auto earlier = before.clients ? before.clients->stuck : decltype(clients.stuck){};
-  const auto tell = [this](ChangeKind kind, const auto& stuck, const auto& except) {
-    for (const auto& [socket, client] : stuck) {
+  const Clients none;
+  const Clients& earlier = before.clients ? *before.clients : none;
+  const auto tell = [this](ChangeKind kind, bool is_behind, const auto& all, const auto& except) {
+    for (const auto& [socket, amount] : all) {
       if (!except.contains(socket)) {
-        found_.push_back({.kind = kind, .client = {.service = client.service, .socket = socket}});
+        found_.push_back(
+            {.kind = kind,
+             .client = {
+                 .service = Clients::watched_service, .socket = socket, .is_behind = is_behind}});
       }
     }
   };
-  tell(ChangeKind::client_stuck_over, earlier, clients.stuck);
-  tell(ChangeKind::client_stuck, clients.stuck, earlier);
-}
-
-void Symptoms::see_queues(const Totem& totem, const Present& before) {
-  const auto earlier = before.totem ? before.totem->queued : decltype(totem.queued){};
-  for (const auto& [process, messages] : totem.queued) {
-    if (!earlier.contains(process)) {
-      found_.push_back({.kind = ChangeKind::client_stuck, .client = {.process = process}});
-    }
-  }
-  for (const auto& [process, messages] : earlier) {
-    if (!totem.queued.contains(process)) {
-      found_.push_back({.kind = ChangeKind::client_stuck_over, .client = {.process = process}});
-    }
-  }
+  tell(ChangeKind::client_stuck_over, false, earlier.stuck, clients.stuck);
+  tell(ChangeKind::client_stuck_over, true, earlier.behind, clients.behind);
+  tell(ChangeKind::client_stuck, false, clients.stuck, earlier.stuck);
+  tell(ChangeKind::client_stuck, true, clients.behind, earlier.behind);
 }
 
 }  // namespace corosync_exporter::model

@@ -51,7 +51,6 @@ class Symptoms {
   void see_totem(const Totem& totem, const Present& before, SteadyTime now);
   void see_pauses(const Totem& totem, const Totem& before);
   void see_token(const Totem& totem, const Totem& before, SteadyTime now);
-  void see_queues(const Totem& totem, const Present& before);
   void see_clients(const Clients& clients, const Present& before);
 
   std::vector<Change> found_;

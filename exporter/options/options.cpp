@@ -276,9 +276,7 @@ void describe(CLI::App& app, Options& options) {
              options.links);
   add_switch(app, "collector.totem", "Metrics of the totem protocol. Default: on", options.totem);
   add_switch(app, "collector.client-queues",
-             "While a client is stuck or falls behind, list corosync's keys about its clients, to "
-             "name it and to count its messages. A small risk: corosync can crash if one of its "
-             "clients reconnects at that moment. Default: on",
+             "Report a client of corosync that falls behind with its messages. Default: on",
              options.client_queues);
   add_switch(app, "collector.process", "Metrics of the exporter's own process. Default: on",
              options.process);

@@ -22,9 +22,6 @@
   F(cmap_finalize)             \
   F(cmap_get)                  \
   F(cmap_initialize)           \
-  F(cmap_iter_finalize)        \
-  F(cmap_iter_init)            \
-  F(cmap_iter_next)            \
   F(cmap_track_add)            \
   F(corosync_cfg_fd_get)       \
   F(corosync_cfg_finalize)     \

@@ -138,7 +138,8 @@ Happened read_change(const Fields& line, ChangeKind kind, SystemTime at) {
                        .ring = line.number<std::uint32_t>("ring"),
                        .client = {.process = line.text("process"),
                                   .service = line.text("service"),
-                                  .socket = line.number<std::uint32_t>("socket").value_or(0)}},
+                                  .socket = line.number<std::uint32_t>("socket").value_or(0),
+                                  .is_behind = line.flag("behind") == true}},
             .more = line.number<std::uint32_t>("more").value_or(0)};
   Change& change = told.change;
   for (const Fields& node : line.list("nodes")) {

@@ -75,6 +75,9 @@ void put_facts(Line& line, const Happened& happened) {
     line["service"] = change.client.service;
     line["socket"] = change.client.socket;
   }
+  if (change.client.is_behind) {
+    line["behind"] = true;
+  }
   if (change.votes) {
     line["from_votes"] = change.votes->first;
     line["to_votes"] = change.votes->second;

@@ -103,6 +103,22 @@ std::string with_detail(const std::string& words, const Failure& failure) {
          (failure.detail.empty() ? "" : ", " + failure.detail) + ")";
 }
 
+std::string stuck_in_words(const Client& client) {
+  if (!client.process.empty()) {
+    return "corosync holds messages in its memory that " + client.process + " does not read";
+  }
+  return in_words(client) + (client.is_behind ? " has fallen behind with its messages"
+                                              : " has stopped reading its messages");
+}
+
+std::string recovery_in_words(const Client& client) {
+  if (!client.process.empty()) {
+    return "corosync holds no more messages for " + client.process;
+  }
+  return in_words(client) + (client.is_behind ? " has caught up" : " reads its messages again") +
+         ", or has gone";
+}
+
 std::string phrase(const Told& told, std::optional<Duration> loss_so_far, std::uint64_t count) {
   const bool often = count > 1;
   const Change& change = told.change;
@@ -193,14 +209,9 @@ std::string phrase(const Told& told, std::optional<Duration> loss_so_far, std::u
     case ChangeKind::network_fault_over:
       return "corosync no longer suspects the network";
     case ChangeKind::client_stuck:
-      return change.client.process.empty()
-                 ? in_words(change.client) + " has stopped reading its messages"
-                 : "corosync holds messages in its memory that " + change.client.process +
-                       " does not read";
+      return stuck_in_words(change.client);
     case ChangeKind::client_stuck_over:
-      return change.client.process.empty()
-                 ? in_words(change.client) + " reads its messages again, or has gone"
-                 : "corosync holds no more messages for " + change.client.process;
+      return recovery_in_words(change.client);
     case ChangeKind::ring_faulty:
       return "redundant ring " + std::to_string(*change.ring) + " became faulty";
     case ChangeKind::ring_recovered:

@@ -262,11 +262,6 @@ class Warnings {
       add({.kind = WarningKind::retransmits,
            .message = "Messages of this node get lost, and it sends them again and again"});
     }
-    for (const auto& [process, messages] : totem.queued) {
-      add({.kind = WarningKind::client_stuck,
-           .message = "Corosync holds " + counted(messages, "message") + " that " + process +
-                      " does not read, and may run out of memory"});
-    }
     if (totem.pauses.empty()) {
       return;
     }
@@ -279,11 +274,18 @@ class Warnings {
   }
 
   void add_clients(const Clients& clients) {
-    for (const auto& [socket, client] : clients.stuck) {
+    const auto named = [](std::uint32_t socket) {
+      return in_words(Client{.service = Clients::watched_service, .socket = socket});
+    };
+    for (const auto& [socket, unread_for] : clients.stuck) {
       add({.kind = WarningKind::client_stuck,
-           .message = "For " + age_text(client.unread_for) + ", " +
-                      in_words(Client{.service = client.service, .socket = socket}) +
+           .message = "For " + age_text(unread_for) + ", " + named(socket) +
                       " has read none of its messages"});
+    }
+    for (const auto& [socket, messages] : clients.behind) {
+      add({.kind = WarningKind::client_stuck,
+           .message = "Corosync may run out of memory, because " + named(socket) +
+                      " is behind by at least " + counted(messages, "message")});
     }
   }
 

@@ -54,6 +54,9 @@ Json event(const Told& told, Moment now) {
     object["service"] = change.client.service;
     object["socket"] = change.client.socket;
   }
+  if (change.client.is_behind) {
+    object["behind"] = true;
+  }
   if (const auto& signs = change.signs) {
     add(object, "links_down", signs->links_down);
     object["token_lost"] = signs->token_lost;

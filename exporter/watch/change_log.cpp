@@ -97,17 +97,14 @@ void log_mtu(const Logger& log, std::string_view message, const Change& change,
 
 void log_client(const Logger& log, const Change& change) {
   const Client& client = change.client;
-  const bool is_stuck = change.kind == ChangeKind::client_stuck;
-  if (is_stuck && client.process.empty()) {
-    log.warn("a client does not read its messages",
-             {{"service", client.service}, {"socket", client.socket}});
-  } else if (is_stuck) {
-    log.warn("a client does not read its messages", {{"process", client.process}});
-  } else if (client.process.empty()) {
-    log.info("a client reads its messages again, or has gone",
+  if (change.kind == ChangeKind::client_stuck) {
+    log.warn(client.is_behind ? "a client falls behind with its messages"
+                              : "a client does not read its messages",
              {{"service", client.service}, {"socket", client.socket}});
   } else {
-    log.info("corosync holds no more messages for a client", {{"process", client.process}});
+    log.info(client.is_behind ? "a client has caught up, or has gone"
+                              : "a client reads its messages again, or has gone",
+             {{"service", client.service}, {"socket", client.socket}});
   }
 }
 

@@ -2,7 +2,6 @@
 #include "watch/cmap_reader.h"
 
 #include <algorithm>
-#include <array>
 #include <cstring>
 #include <utility>
 
@@ -137,30 +136,6 @@ std::optional<double> CmapReader::real(const std::string& key) {
     return number_from<float>(found->bytes);
   }
   return std::nullopt;
-}
-
-std::vector<std::string> CmapReader::keys(const std::string& prefix) {
-  cmap_iter_handle_t iterator = 0;
-  calls_.make("cmap_iter_init", descriptor(),
-              [&] { return cmap_iter_init(connection_.handle(), prefix.c_str(), &iterator); });
-  std::vector<std::string> keys;
-  // After an error, cmap_iter_finalize is not needed: the iteration ends with the connection.
-  while (true) {
-    std::array<char, CMAP_KEYNAME_MAXLEN + 1> key{};
-    std::size_t size = 0;
-    cmap_value_types_t type{};
-    const cs_error_t code = calls_.attempt("cmap_iter_next", descriptor(), [&] {
-      return cmap_iter_next(connection_.handle(), iterator, key.data(), &size, &type);
-    });
-    if (code == CS_ERR_NO_SECTIONS) {
-      break;
-    }
-    check(code, "cmap_iter_next");
-    keys.emplace_back(key.data());
-  }
-  calls_.make("cmap_iter_finalize", descriptor(),
-              [&] { return cmap_iter_finalize(connection_.handle(), iterator); });
-  return keys;
 }
 
 void CmapReader::track(const std::string& prefix) { track(prefix, set_flag, changed_.get()); }

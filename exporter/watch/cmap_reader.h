@@ -46,7 +46,6 @@ class CmapReader {
   [[nodiscard]] std::optional<double> real(const std::string& key);
   // A text, or a whole number as text.
   [[nodiscard]] std::optional<std::string> text_of_any(const std::string& key);
-  [[nodiscard]] std::vector<std::string> keys(const std::string& prefix);
 
   // Asks corosync to report changes of all keys that begin with `prefix`. Do not use it for the
   // statistics: corosync would poll them.

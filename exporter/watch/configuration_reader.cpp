@@ -13,6 +13,7 @@
 #include "config/configuration_checksum.h"
 #include "config/defaults.h"
 #include "config/key_values.h"
+#include "config/known_keys.h"
 #include "config/this_machine.h"
 #include "model/node_list.h"
 #include "watch/corosync2_keys.h"
@@ -172,7 +173,7 @@ void ConfigurationReader::look_for(const Keys& file) {
       known_.reset();
     }
     auto& names = node ? node_fields_ : other_keys_;
-    if ((key.starts_with("nodelist.") || key.starts_with("quorum.")) &&
+    if (!config::is_known_in_totem(key) &&
         names.size() < (node ? most_node_fields : most_other_keys) &&
         names.emplace(node ? node->field : key).second) {
       known_.reset();
@@ -181,7 +182,8 @@ void ConfigurationReader::look_for(const Keys& file) {
 }
 
 void ConfigurationReader::see_file(const Keys& file) {
-  if (std::exchange(file_, file) != file && known_ && can_lose_lines(known_->settings.reloads)) {
+  const auto before = std::exchange(file_, file);
+  if (known_ && (!before || (before != file && can_lose_lines(known_->settings.reloads)))) {
     known_.reset();
   }
 }
@@ -227,8 +229,8 @@ void ConfigurationReader::follow_old_reloads() {
   }
 }
 
-// Only totem's keys may be listed; see compared_node_fields. Each empty `node { }` leaves a gap in
-// the positions, so the search goes on for a while, and as far as the file does.
+// By name; see known_keys.h. Each empty `node { }` leaves a gap in the positions, so the search
+// goes on for a while, and as far as the file does.
 Keys ConfigurationReader::read_keys() {
   Keys keys;
   const auto read = [&](const std::string& key) {
@@ -237,8 +239,11 @@ Keys ConfigurationReader::read_keys() {
     }
     return keys.contains(key);
   };
-  for (const char* const prefix : config::compared_prefixes) {
-    std::ranges::for_each(cmap_.keys(prefix), read);
+  std::ranges::for_each(config::totem_keys(), read);
+  for (int link = 0; link < config::most_links; ++link) {
+    for (int member = 0; read(config::member_prefix(link) + std::to_string(member));) {
+      ++member;
+    }
   }
   config::sort_members(keys);
   std::ranges::for_each(other_keys_, read);
@@ -292,6 +297,9 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
                                                  .has_seen_start = !was_reloaded,
                                                  .may_have_lost_lines = can_lose_lines(reloads)};
   memory.was_reloaded = was_reloaded;
+  if (!memory.keys.empty() && (!was_reloaded || !memory.first_file)) {
+    memory = with_unknown_lines(std::move(memory), loaded);
+  }
   memory.first_file = memory.first_file ? memory.first_file : file_;
   if (is_intact || !memory_) {
     memory = after_loading(std::move(memory), loaded);
@@ -426,14 +434,6 @@ std::optional<std::uint64_t> ConfigurationReader::runtime(const std::string& key
 
 RedundantRings ConfigurationReader::redundant_rings() {
   return generation_ == Generation::v2 ? corosync2::read_redundant_rings(cmap_) : RedundantRings{};
-}
-
-bool ConfigurationReader::may_list_clients() {
-  if (!may_list_clients_) {
-    may_list_clients_ =
-        generation_ >= Generation::v3_1 && cmap_.number("runtime.config.totem.knet_mtu");
-  }
-  return *may_list_clients_;
 }
 
 Settings ConfigurationReader::settings() {

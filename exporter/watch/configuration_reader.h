@@ -31,7 +31,7 @@ class ConfigurationReader {
   // `earlier`: memory() of an earlier connection to the same corosync.
   explicit ConfigurationReader(Calls& calls, model::Shared<config::InForce> earlier = {});
 
-  // The keys below nodelist and quorum are not listed. Makes it read those that `file` has, too.
+  // Makes it read the keys that `file` has, too, and not only those of config/known_keys.h.
   void look_for(const config::Keys& file);
   // The keys of corosync.conf, each time that it has been parsed. They stand in for keys that cmap
   // has lost; see config::with_lines_put_back.
@@ -63,9 +63,6 @@ class ConfigurationReader {
 
   // Empty from corosync 3 on.
   [[nodiscard]] model::RedundantRings redundant_rings();
-
-  // Whether corosync is 3.1.7 or newer; see client_queues.h.
-  [[nodiscard]] bool may_list_clients();
 
   [[nodiscard]] Generation generation() const noexcept { return generation_; }
   [[nodiscard]] int descriptor() const noexcept { return cmap_.descriptor(); }
@@ -102,7 +99,6 @@ class ConfigurationReader {
   std::optional<model::TieBreaker> tie_breaker_;  // it cannot change while corosync runs
   std::map<std::string, std::optional<std::uint64_t>> runtime_;  // of members and votequorum
   std::unique_ptr<bool> has_runtime_changed_ = std::make_unique<bool>(false);
-  std::optional<bool> may_list_clients_;
 
   // Before corosync 3.1:
   std::optional<std::uint64_t> reloads_;

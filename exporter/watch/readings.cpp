@@ -39,11 +39,6 @@ std::optional<Crypto> default_crypto(bool encrypts, Generation generation) {
 void Readings::read(const Request& request, SteadyTime now, const Report& report) {
   interrupted_ = false;
   afresh_.clear();
-  if (!request.is_client_behind || !groups_.client_queues) {
-    clients_.reset();
-  } else if (!clients_) {
-    clients_.emplace(now);
-  }
   const SteadyTime until = current_moment().steady + timing_.links_wait_after;
   if (request.has_provider && is_asked(Source::votequorum, request, now) &&
       try_source(Source::votequorum, now, report, [&] { read_votequorum(request, report); })) {
@@ -118,7 +113,6 @@ void Readings::disconnect() {
   knet_addresses_.clear();
   memory_ = std::nullopt;
   cleared_ = {};
-  clients_.reset();
   unconfigured_crypto_.reset();
   // The next corosync may be of another version.
   refuses_node_status_ = false;
@@ -381,9 +375,6 @@ void Readings::read_statistics(When when, SteadyTime until, const Report& report
       totem.settings.crypto = unconfigured_crypto_;
     } else {
       unconfigured_crypto_.reset();
-    }
-    if (clients_ && statistics_ && configuration_->may_list_clients()) {
-      totem.queued = statistics_->queued(*clients_, now);
     }
     report(TotemRead{.totem = std::move(totem)});
   }

@@ -31,7 +31,7 @@
 
 namespace corosync_exporter::watch {
 
-// Groups of metrics that cost calls and can be turned off.
+// Groups of metrics that can be turned off.
 struct Groups {
   bool links = true;
   bool totem = true;
@@ -56,7 +56,6 @@ struct Request {
   // at realtime priority, and uses a whole core. So these calls must not be made.
   bool syncing = false;
   bool is_in_trouble = false;                  // see Pace::in_trouble
-  bool is_client_behind = false;               // according to the kernel
   std::shared_ptr<const config::File> file{};  // null: none is compared
 };
 
@@ -147,7 +146,6 @@ class Readings {
   config::NextStartCache next_start_;
   ClearedCounters cleared_;
   config::HostLookup device_host_;
-  std::optional<ClientQueues> clients_;  // while a client is behind
   bool is_device_here_ = false;
   std::optional<model::Crypto> unconfigured_crypto_;  // in force if the configuration does not say
   std::vector<model::NodeId> configured_;             // nodes in the nodelist

@@ -2,8 +2,7 @@
 // Reads the statistics of links and of totem from cmap's statistics map. Corosync 2 has those of
 // totem in icmap, and none of links.
 //
-// Never lists all keys: that, and reading certain keys, may crash corosync (cmap_reader.h,
-// client_queues.h).
+// Reading certain keys in the wrong way crashes corosync; see cmap_reader.h.
 //
 // Threads: the collector's; it waits for corosync.
 // Errors: CorosyncError, CancelledError.
@@ -20,7 +19,6 @@
 #include "base/clock.h"
 #include "model/cluster_state.h"
 #include "watch/call.h"
-#include "watch/client_queues.h"
 #include "watch/cmap_reader.h"
 #include "watch/generation.h"
 #include "watch/link_traffic.h"
@@ -55,9 +53,6 @@ class StatisticsReader {
 
   // Without the settings, which ConfigurationReader reads.
   [[nodiscard]] model::Totem totem(When when = {current_moment().steady});
-  [[nodiscard]] auto queued(ClientQueues& clients, SteadyTime now) {
-    return clients.read(cmap_, now);
-  }
   // Only the values that model::activity_of needs.
   [[nodiscard]] model::Totem ring_counters(When when);
 

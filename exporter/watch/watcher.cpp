@@ -48,7 +48,8 @@ Watcher::Watcher(EventLoop& loop, Timing timing, const Groups& groups, const Log
       prober_{groups, timing, [this] { probe_reported_.wake(); }} {
   if (groups.machine) {
     file_.emplace([this] { file_changed_.wake(); });
-    clients_.emplace(loop, state(), [this](Event event) { take_from_kernel(std::move(event)); });
+    clients_.emplace(loop, state(), groups.client_queues,
+                     [this](Event event) { take_from_kernel(std::move(event)); });
   }
 }
 
@@ -237,7 +238,6 @@ void Watcher::ask(Request request) {
   request.file = file_ ? file_->newest() : nullptr;
   if (state().present) {
     request.voters = state().present->voters;
-    request.is_client_behind = state().present->clients && state().present->clients->is_one_behind;
   }
   // In a cluster without a node list, dead nodes are known as voters only.
   request.nodes = request.voters;

@@ -123,31 +123,32 @@ tests:
               description: "Corosync on a:1 of cluster east reports a broken network. Check that its firewall passes the UDP ports 5405 and up."
               runbook_url: http://a:1/runbook#corosyncnetworkfault
 
-  - name: one client is stuck, and another one catches up after a minute
+  - name: a client on a stays behind, and one on b catches up after a minute
     interval: 15s
     input_series:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x20}
-      - {series: 'corosync_ipc_queued_messages{job="corosync", instance="a:1", cluster="east", process="pmxcfs"}', values: _x4 1000+1000x16}
-      - {series: 'corosync_ipc_queued_messages{job="corosync", instance="a:1", cluster="east", process="dlm_controld"}', values: _x4 50x4 stale}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x20}
+      - {series: 'corosync_ipc_unread_seconds{job="corosync", instance="a:1", cluster="east", service="cpg"}', values: 0x20}
+      - {series: 'corosync_ipc_queued_messages{job="corosync", instance="a:1", cluster="east", service="cpg"}', values: _x4 52x16}
+      - {series: 'corosync_ipc_queued_messages{job="corosync", instance="b:1", cluster="east", service="cpg"}', values: _x4 50x4 stale}
     alert_rule_test:
       - {alertname: CorosyncClientStuck, eval_time: 2m45s}
       - alertname: CorosyncClientStuck
         eval_time: 3m
         exp_alerts:
-          - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east, process: pmxcfs}
+          - exp_labels: {severity: warning, job: corosync, instance: "a:1", cluster: east}
             exp_annotations:
-              summary: A client does not read its messages, so corosync may run out of memory.
-              description: "Corosync on a:1 of cluster east holds 9000 messages for pmxcfs. Find out why that process hangs, and watch corosync's memory."
+              summary: A client falls behind, so corosync may run out of memory.
+              description: "A client of corosync on a:1 of cluster east does not keep up with its messages. Find out why that process is slow, and watch corosync's memory."
               runbook_url: http://a:1/runbook#corosyncclientstuck
 
-  - name: a client freezes with messages of two services, and one on b pauses for 20 s while it starts
+  - name: a client freezes, and one on b pauses for 20 s while it starts
     interval: 15s
     input_series:
       - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x40}
       - {series: 'corosync_up{job="corosync", instance="b:1", cluster="east"}', values: 1x40}
       - {series: 'corosync_ipc_unread_seconds{job="corosync", instance="a:1", cluster="east", service="cpg"}', values: 0x4 9+15x30 0x5}
-      - {series: 'corosync_ipc_unread_seconds{job="corosync", instance="a:1", cluster="east", service="quorum"}', values: 0x10 5+15x24 0x5}
-      - {series: 'corosync_ipc_queued_messages{job="corosync", instance="a:1", cluster="east", process="pmxcfs"}', values: _x6 1000+1000x29 stale}
+      - {series: 'corosync_ipc_queued_messages{job="corosync", instance="a:1", cluster="east", service="cpg"}', values: _x6 278x29 stale}
       - {series: 'corosync_ipc_unread_seconds{job="corosync", instance="b:1", cluster="east", service="cpg"}', values: 0x4 5 20 0x34}
     alert_rule_test:
       - {alertname: CorosyncClientStuck, eval_time: 1m30s}

@@ -66,10 +66,9 @@ set_tests_properties(cluster_truth cluster_harm PROPERTIES LABELS cluster_thorou
 # A storm can fill a core, and a corosync that starves misleads the judge. So the largest one runs alone.
 set_tests_properties(cluster_truth_five PROPERTIES RUN_SERIAL ON)
 set_tests_properties(cluster_secured cluster_torture PROPERTIES LABELS fake)
-set_tests_properties(cluster_client_queues PROPERTIES RUN_SERIAL ON) # its clients fill the cores
 start_first(cluster_alerts cluster_in_force cluster_may_stop_options cluster_dashboards cluster_checks cluster_reloads cluster_links cluster_restarts
   cluster_totem cluster_settlement cluster_symptoms cluster_outages cluster_may_stop_devices cluster_incident_model
-  cluster_may_stop cluster_quorum_options cluster_record cluster_kept cluster_clients cluster_membership
+  cluster_may_stop cluster_quorum_options cluster_record cluster_kept cluster_client_queues cluster_clients cluster_membership
   cluster_may_stop_hazards cluster_walks cluster_frozen cluster_secured cluster_torture)
 
 # --- tests/run --all ---

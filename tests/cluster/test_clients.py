@@ -97,17 +97,6 @@ class ClientsTest(clients.Clients, maintenance.MaintenanceCase):
         exporter.wait_for('corosync_members', 3)
         self.assertEqual(clients.events(exporter), [])
 
-    def test_the_monitor_of_corosync_is_no_stuck_client(self):
-        exporter = self.start_connected_exporter(1, '--corosync.poll-interval=100ms')
-        monitor = self.client(1, 'stdbuf', '-oL', 'corosync-quorumtool', '-m')
-        self.lab.stop(3)
-        exporter.wait_for('corosync_members', 2)
-        exporter.wait_for('corosync_membership_unsettled_seconds', 0)
-        self.assert_no_client_is_stuck(exporter, 6)
-        self.assertRegex(self.lab.run(1, 'ss', '-xp'), rf'ESTAB +1 .*pid={monitor.pid},')
-        self.assertEqual(exporter.page().value(UNREAD, service='votequorum'), 0)
-        self.assertEqual(clients.events(exporter), [])
-
     def test_without_the_kernel_only_the_clients_are_unknown(self):
         exporter = self.start_exporter(1, health.OFTEN, run_as=(sys.executable, '-c', WITHOUT_NETLINK))
         exporter.wait_until_ready(failing=['kernel'])

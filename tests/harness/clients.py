@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Clients of CPG that freeze, read slowly, or come and go."""
+"""Clients of CPG that freeze or read slowly."""
 
-import shutil
 import signal
 import subprocess
 import sys
@@ -9,24 +8,13 @@ import sys
 import traffic
 from waiting import every
 
-_CONNECT = '''
+_JOIN = '''
 import ctypes, sys, time
 cpg, handle, callbacks = ctypes.CDLL('libcpg.so.4'), ctypes.c_uint64(), (ctypes.c_void_p * 4)()
 assert cpg.cpg_initialize(ctypes.byref(handle), callbacks) == 1
-'''
-
-# It crashes a corosync whose keys of this process are being listed.
-RESTLESS = _CONNECT + '''
-print(flush=True)
-while True:
-    if cpg.cpg_initialize(ctypes.byref(handle), callbacks) == 1:
-        cpg.cpg_finalize(handle)
-'''
-
-_JOIN = _CONNECT + '''
 class Name(ctypes.Structure):
     _fields_ = [('length', ctypes.c_uint32), ('value', ctypes.c_char * 128)]
-while cpg.cpg_join(handle, ctypes.byref(Name(7, b'traffic'))) != 1:
+while cpg.cpg_join(handle, ctypes.byref(Name(len(sys.argv[1]), sys.argv[1].encode()))) != 1:
     time.sleep(0.1)
 assert cpg.cpg_dispatch(handle, 1) == 1  # its own join
 print(flush=True)
@@ -40,34 +28,41 @@ while cpg.cpg_dispatch(handle, 1) == 1:
     time.sleep(0.1)
 '''
 
+# It reads 20 messages a second, and after SIGUSR1 all that come.
+LAGGING = '''
+import signal
+signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR1])
+''' + _JOIN + '''
+while not signal.sigtimedwait([signal.SIGUSR1], 0.05):
+    cpg.cpg_dispatch(handle, 1)
+cpg.cpg_dispatch(handle, 3)
+'''
+
 
 class Clients:
     """For a ClusterCase. The end of the test kills them."""
 
     def client(self, node, *command):
-        started = subprocess.Popen(self.lab.command(node, *command), stdout=subprocess.PIPE)
+        started = subprocess.Popen(self.lab.command(node, *command), stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self.addCleanup(started.communicate)
         self.addCleanup(started.kill)
         self.assertTrue(started.stdout.readline(), 'the client has not connected')
         return started
 
-    def script(self, node, text):
-        return self.client(node, sys.executable, '-c', text)
+    def script(self, node, text, group=traffic.GROUP):
+        return self.client(node, sys.executable, '-c', text, group)
 
-    def reader(self, node, name='reader'):
+    def reader(self, node, group=traffic.GROUP):
         """It reads all that comes, and sends one message a second."""
-        program = self.work / name
-        if not program.exists():
-            shutil.copy(traffic.program(), program)
-        return self.client(node, program, 'traffic', 1, 1)
+        return self.client(node, traffic.program(), group, 1, 1)
 
-    def frozen(self, node, name='reader'):
-        started = self.reader(node, name)
+    def frozen(self, node):
+        started = self.reader(node)
         started.send_signal(signal.SIGSTOP)
         return started
 
-    def send(self, node, messages_a_second, size):
-        sender = traffic.Traffic(self.lab, [node], messages_a_second, size)
+    def send(self, node, messages_a_second, size, group=traffic.GROUP):
+        sender = traffic.Traffic(self.lab, [node], messages_a_second, size, group)
         self.addCleanup(sender.stop)
         sender.wait_until_joined()
         return sender

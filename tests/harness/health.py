@@ -17,7 +17,7 @@ AGREE_SECONDS = 15
 
 LINK_FAMILIES = ('corosync_node_reachable', 'corosync_link_')
 # Not corosync_config_finding, nor what the kernel shows of the clients: they belong to no collector.
-TOTEM_FAMILIES = ('corosync_totem_', 'corosync_ipc_connections', 'corosync_ipc_closed_', 'corosync_ipc_queued_',
+TOTEM_FAMILIES = ('corosync_totem_', 'corosync_ipc_connections', 'corosync_ipc_closed_',
                   'corosync_scheduling_', 'corosync_config_token_',
                   'corosync_config_consensus_', 'corosync_config_version', 'corosync_config_checksum',
                   'corosync_config_last_reload_', 'corosync_config_crypto_')

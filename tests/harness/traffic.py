@@ -6,7 +6,7 @@ import subprocess
 
 import exporter
 
-_GROUP = 'traffic'
+GROUP = 'traffic'
 
 # SIGTERM ends a sender at once, even if corosync does not answer. After this time, it is killed.
 _END_SECONDS = 2
@@ -19,10 +19,10 @@ def program():
 class Traffic:
     """Sends from its construction until stop(). A sender also ends if its corosync ends."""
 
-    def __init__(self, lab, nodes, messages_a_second, size):
+    def __init__(self, lab, nodes, messages_a_second, size, group=GROUP):
         self._senders = [
             subprocess.Popen(
-                lab.command(node, program(), _GROUP, messages_a_second, size),
+                lab.command(node, program(), group, messages_a_second, size),
                 stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
                 text=True)
             for node in nodes]

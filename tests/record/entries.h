@@ -209,6 +209,9 @@ inline std::vector<RecordEntry> entries_of_added_kinds() {
   script.tell({.kind = ChangeKind::client_stuck, .client = {.process = "pmxcfs"}});
   script.tell({.kind = ChangeKind::client_stuck, .client = {.service = "cpg", .socket = 4711}});
   script.tell({.kind = ChangeKind::client_stuck_over, .client = {.process = "pmxcfs"}});
+  const Client slow{.service = "cpg", .socket = 4712, .is_behind = true};
+  script.tell({.kind = ChangeKind::client_stuck, .client = slow});
+  script.tell({.kind = ChangeKind::client_stuck_over, .client = slow});
   script.unsettled({}).tell({.kind = ChangeKind::membership_settled, .lasted = 12s});
   return script.entries();
 }

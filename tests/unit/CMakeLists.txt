@@ -158,7 +158,6 @@ add_unit_tests(watch_tests THREADS
     change_log_test.cpp
     chronicle_test.cpp
     cleared_counters_test.cpp
-    client_queues_test.cpp
     cmap_reader_test.cpp
     collector_test.cpp
     configuration_reader_test.cpp

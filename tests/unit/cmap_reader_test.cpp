@@ -95,29 +95,6 @@ TEST_F(CmapReaderTest, AKeyThatDoesNotExistIsUnknown) {
   EXPECT_EQ(cmap_.number("no.such.key"), std::nullopt);
 }
 
-TEST_F(CmapReaderTest, ListsTheKeysBelowAPrefix) {
-  set("a.b.c", std::uint32_t{1});
-  set("a.b.d", std::uint32_t{2});
-  set("a.bc", std::uint32_t{3});
-  set("a", std::uint32_t{4});
-  EXPECT_EQ(cmap_.keys("a.b."), (std::vector<std::string>{"a.b.c", "a.b.d"}));
-}
-
-TEST_F(CmapReaderTest, ListsNothingIfNoKeyMatches) {
-  EXPECT_EQ(cmap_.keys("no.such."), std::vector<std::string>{});
-}
-
-TEST_F(CmapReaderTest, ListsKeysOfTheMaximumLength) {
-  const std::string longest = "x." + std::string(253, 'k');
-  set(longest, std::uint32_t{1});
-  EXPECT_EQ(cmap_.keys("x."), std::vector<std::string>{longest});
-}
-
-TEST_F(CmapReaderTest, FinalizesItsIterators) {
-  (void)cmap_.keys("nodelist.");
-  EXPECT_EQ(fake_corosync::calls("cmap_iter_finalize"), 1U);
-}
-
 TEST_F(CmapReaderTest, OnlyALongTextNeedsASecondCall) {
   set("some.key", std::string(511, 'x'));
   EXPECT_TRUE(cmap_.text("some.key"));
@@ -203,7 +180,6 @@ TEST_P(CmapFailureTest, IsThrownWithTheNameOfTheCallAndLeavesNoHandle) {
     CmapReader cmap{calls, CMAP_MAP_ICMAP};
     cmap.track("nodelist.");
     (void)cmap.has_changed();
-    (void)cmap.keys("nodelist.");
     (void)cmap.text("totem.cluster_name");
     FAIL() << "did not throw";
   } catch (const CorosyncError& error) {
@@ -218,16 +194,12 @@ INSTANTIATE_TEST_SUITE_P(Calls, CmapFailureTest,
                                            FailingCase{"cmap_fd_get", CS_ERR_BAD_HANDLE},
                                            FailingCase{"cmap_track_add", CS_ERR_EXIST},
                                            FailingCase{"cmap_dispatch", CS_ERR_LIBRARY},
-                                           FailingCase{"cmap_iter_init", CS_ERR_NO_MEMORY},
-                                           FailingCase{"cmap_iter_next", CS_ERR_LIBRARY},
-                                           FailingCase{"cmap_iter_finalize", CS_ERR_LIBRARY},
                                            FailingCase{"cmap_get", CS_ERR_TRY_AGAIN}),
                          [](const auto& row) { return row.param.call; });
 
 TEST_F(CmapReaderTest, ALostConnectionIsAnError) {
   fake_corosync::hang_up(fake_corosync::Service::cmap);
   EXPECT_THROW((void)cmap_.text("totem.cluster_name"), CorosyncError);
-  EXPECT_THROW((void)cmap_.keys("nodelist."), CorosyncError);
 }
 
 }  // namespace

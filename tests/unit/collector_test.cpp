@@ -520,7 +520,7 @@ INSTANTIATE_TEST_SUITE_P(
     Calls, CollectorHangTest,
     ::testing::Values(HangCase{"votequorum_initialize"}, HangCase{"votequorum_getinfo"},
                       HangCase{"cmap_initialize"}, HangCase{"cmap_initialize_map"},
-                      HangCase{"cmap_track_add"}, HangCase{"cmap_get"}, HangCase{"cmap_iter_next"},
+                      HangCase{"cmap_track_add"}, HangCase{"cmap_get"},
                       HangCase{"corosync_cfg_initialize"}, HangCase{"corosync_cfg_local_get"},
                       HangCase{"corosync_cfg_node_status_get"}, HangCase{"quorum_trackstop"},
                       HangCase{"votequorum_trackstop"}),

@@ -7,9 +7,9 @@
 #include <map>
 #include <ostream>
 #include <string>
-#include <thread>
+#include <vector>
 
-#include "config/configuration_checksum.h"
+#include "config/known_keys.h"
 #include "print_model.h"
 #include "story.h"
 #include "watch_test.h"
@@ -223,14 +223,61 @@ TEST_F(ConfigurationReaderTest, TheNodeListIsReadAgainOnlyWhenItChanged) {
   EXPECT_TRUE(reader_.cluster({}).wait_for_all_status);
 }
 
-// A cmap iterator can hide from votequorum that a reload has deleted a key.
-TEST_F(ConfigurationReaderTest, TheNodeListIsNotListed) {
-  (void)reader_.cluster({});
-  EXPECT_EQ(fake_corosync::calls("cmap_iter_init"), config::compared_prefixes.size());
-  for (const std::string_view prefix :
-       config::compared_prefixes) {  // these are listed for the checksum
-    EXPECT_FALSE(prefix.starts_with("nodelist")) << prefix;
+TEST_F(ConfigurationReaderTest, ReadsEachKeyOfTheTableAndAllMembers) {
+  std::vector<std::string> keys = config::totem_keys();
+  for (int member = 0; member < 12; ++member) {
+    keys.push_back("totem.interface.1.member." + std::to_string(member));
   }
+  fake_corosync::change([&](Cluster& cluster) {
+    for (const std::string& key : keys) {
+      cluster.cmap[key] = "1";
+    }
+  });
+  (void)reader_.cluster({});
+  for (const std::string& key : keys) {
+    EXPECT_TRUE(reader_.in_force()->loaded.contains(key)) << key;
+  }
+}
+
+class UnknownLineTest : public ConfigurationReaderTest {
+ protected:
+  static void reload(const config::Keys& lines) {
+    fake_corosync::change([&](Cluster& cluster) {
+      cluster.cmap.insert(lines.begin(), lines.end());
+      cluster.cmap["config.reload_status"] = std::int32_t{CS_OK};
+    });
+  }
+  std::optional<std::string> in_force_with(const config::Keys& file) {
+    reader_.look_for(file);
+    reader_.see_file(file);
+    (void)reader_.cluster({});
+    return config::text_in(reader_.in_force()->keys, "totem.novel");
+  }
+
+  const config::Keys without{{"totem.version", "2"}};
+  const config::Keys with{{"totem.version", "2"}, {"totem.novel", "7"}};
+};
+
+TEST_F(UnknownLineTest, IsInForceEvenIfTheFileComesAfterTheFirstReading) {
+  reload(with);
+  const auto checksum = settings_of(reader_).checksum;
+  ASSERT_NE(checksum, std::nullopt);
+  EXPECT_EQ(in_force_with(with), "7");
+  EXPECT_EQ(reader_.settings().checksum, checksum);
+}
+
+TEST_F(UnknownLineTest, IsInForceIfItReturnsToTheFileWithoutAReload) {
+  fake_corosync::change([](Cluster& cluster) { cluster.cmap["totem.novel"] = "7"; });
+  EXPECT_EQ(in_force_with(without), std::nullopt);
+  EXPECT_EQ(in_force_with(with), "7");
+}
+
+TEST_F(UnknownLineTest, IsNotKnownToBeInForceAfterAReloadThatAddsIt) {
+  (void)reader_.cluster({});
+  EXPECT_EQ(in_force_with(without), std::nullopt);
+  reload(with);
+  EXPECT_EQ(in_force_with(with), std::nullopt);
+  EXPECT_EQ(config::text_in(reader_.in_force()->loaded, "totem.novel"), "7");
 }
 
 TEST_F(ConfigurationReaderTest, AQuorumDeviceExistsAsLongAsItHasAModel) {
@@ -308,18 +355,18 @@ TEST_F(ConfigurationReaderTest, AddedAndRemovedNodesAreNoticed) {
 // The reader gets the keys one by one. In between, a position may get another node.
 TEST_F(ConfigurationReaderTest, AConfigurationThatChangesWhileItIsReadIsReadAgain) {
   const auto before = settings_of(reader_).checksum;
-  fake_corosync::change([](Cluster& cluster) { cluster.cmap["totem.token"] = std::uint32_t{7}; });
-  fake_corosync::hang("cmap_iter_init");  // after the nodes were read
-  std::optional<std::uint64_t> after;
-  {
-    const std::jthread reading{[&] { after = settings_of(reader_).checksum; }};
-    ASSERT_TRUE(fake_corosync::wait_until_hanging("cmap_iter_init"));
+  fake_corosync::change([](Cluster& cluster) {
+    cluster.cmap["totem.token"] = std::uint32_t{7};
+    cluster.cmap["config.reload_status"] = std::int32_t{CS_OK};
+  });
+  (void)reader_.cluster({}, [] {  // after the keys were read
     fake_corosync::change([](Cluster& cluster) {
       cluster.cmap["nodelist.node.1.name"] = "new";
       cluster.cmap.erase("totem.token");
     });
-    fake_corosync::release("cmap_iter_init");
-  }
+    return config::Observed{};
+  });
+  const auto after = reader_.settings().checksum;
   EXPECT_NE(after, before);
   EXPECT_EQ(after, settings_of(ConfigurationReader{calls_}).checksum);
 }

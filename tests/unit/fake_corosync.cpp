@@ -227,7 +227,6 @@ struct Connection {
   votequorum_qdevice_extra_info_fn_t device_info_callback{};
 #endif
   cmap_map_t map = CMAP_MAP_ICMAP;
-  std::map<std::uint64_t, std::deque<std::string>> iterations{};
   std::vector<Track> tracks_of_keys{};
 };
 
@@ -1269,59 +1268,6 @@ cs_error_t cmap_track_add(cmap_handle_t handle, const char* key_name, int32_t tr
 
 cs_error_t cmap_dispatch(cmap_handle_t handle, cs_dispatch_flags_t dispatch_types) {
   return corosync().dispatch(Service::cmap, "cmap_dispatch", handle, dispatch_types);
-}
-
-cs_error_t cmap_iter_init(cmap_handle_t handle, const char* prefix,
-                          cmap_iter_handle_t* cmap_iter_handle) {
-  return corosync().call(
-      Service::cmap, "cmap_iter_init", handle, Waits::yes, [&](Connection& connection) {
-        const bool is_statistics = connection.map == CMAP_MAP_STATS;
-        // A listing kills corosync if the connection of its current key closes. Only the keys of
-        // one client of CPG may be listed; watch/client_queues.h says when.
-        const std::string_view of_cpg = "stats.ipcs.service2.";
-        if (is_statistics && (!std::string_view{prefix}.starts_with(of_cpg) || prefix == of_cpg)) {
-          corosync().complain("cmap_iter_init: statistics");
-        }
-        if (std::string_view{"quorum."}.starts_with(prefix)) {
-          corosync().complain("cmap_iter_init: a reload may miss two_node");
-        }
-        *cmap_iter_handle = corosync().new_number();
-        auto& keys = connection.iterations[*cmap_iter_handle];
-        const auto& cluster = corosync().cluster_;
-        for (const auto& [key, value] : is_statistics ? cluster.statistics : cluster.cmap) {
-          if (key.starts_with(prefix)) {
-            keys.push_back(key);
-          }
-        }
-        return CS_OK;
-      });
-}
-
-cs_error_t cmap_iter_next(cmap_handle_t handle, cmap_iter_handle_t iter_handle, char key_name[],
-                          size_t* value_len, cmap_value_types_t* type) {
-  return corosync().call(
-      Service::cmap, "cmap_iter_next", handle, Waits::yes, [&](Connection& connection) {
-        const auto keys = connection.iterations.find(iter_handle);
-        if (keys == connection.iterations.end()) {
-          return CS_ERR_NOT_EXIST;
-        }
-        if (keys->second.empty()) {
-          return CS_ERR_NO_SECTIONS;
-        }
-        std::strncpy(key_name, keys->second.front().c_str(), CMAP_KEYNAME_MAXLEN + 1);
-        *value_len = 4;
-        *type = CMAP_VALUETYPE_UINT32;
-        keys->second.pop_front();
-        return CS_OK;
-      });
-}
-
-cs_error_t cmap_iter_finalize(cmap_handle_t handle, cmap_iter_handle_t iter_handle) {
-  return corosync().call(Service::cmap, "cmap_iter_finalize", handle, Waits::yes,
-                         [&](Connection& connection) {
-                           connection.iterations.erase(iter_handle);
-                           return CS_OK;
-                         });
 }
 
 // libcfg

@@ -168,7 +168,7 @@ void thaw();
 // - the structure of callbacks has no callbacks;
 // - this version of corosync lacks the request, except corosync_cfg_node_status_get in 3.1.0;
 // - a call would crash corosync or cause errors in its log: it reads statistics into a buffer that
-//   may be too small, lists all statistics, tracks them, or asks for the status of a node that is
+//   may be too small, tracks them, or asks for the status of a node that is
 //   not configured.
 [[nodiscard]] std::vector<std::string> misuse();
 

@@ -204,8 +204,7 @@ TEST_F(FakeCorosyncTest, NoticesTwoThreadsOnOneHandle) {
   {
     const std::jthread caller{[&] { EXPECT_EQ(get(), CS_OK); }};
     EXPECT_TRUE(fake_corosync::wait_until_hanging("cmap_get"));
-    cmap_iter_handle_t iterator = 0;
-    cmap_iter_init(handle_, "totem.", &iterator);
+    cmap_dispatch(handle_, CS_DISPATCH_ALL);
     fake_corosync::release("cmap_get");
   }
   EXPECT_EQ(fake_corosync::misuse().size(), 1U);
@@ -243,14 +242,11 @@ TEST_F(FakeCorosyncTest, NoticesCallsThatMayCrashCorosync) {
   cmap_value_types_t type{};
   EXPECT_EQ(cmap_get(handle_, "stats.srp.mcast_tx", &value, &size, &type), CS_OK);
   EXPECT_EQ(fake_corosync::misuse().size(), 1U);
-  cmap_iter_handle_t iterator = 0;
-  EXPECT_EQ(cmap_iter_init(handle_, "stats.", &iterator), CS_OK);
-  EXPECT_EQ(fake_corosync::misuse().size(), 2U);
   fake_corosync::change([](auto& cluster) { cluster.statistics["a"] = std::string(64, 'x'); });
   std::vector<char> room(64);
   size = room.size();
   cmap_get(handle_, "a", room.data(), &size, &type);
-  EXPECT_EQ(fake_corosync::misuse().size(), 3U);
+  EXPECT_EQ(fake_corosync::misuse().size(), 2U);
 }
 
 TEST_F(FakeCorosyncTest, RemembersTheCallsOfEachThread) {

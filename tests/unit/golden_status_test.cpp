@@ -111,11 +111,10 @@ Story everything_happened() {
   story.read(TotemRead{troubled}).wait(1s);
   troubled.retransmits.value() += 500;
   troubled.network_fault = true;
-  troubled.queued = {{"pmxcfs", 2624}};
   troubled.settings.last_reload_succeeded = false;
   troubled.settings.crypto = Crypto{.model = "none", .cipher = "none", .hash = "none"};
   troubled.pauses = {{.at = story.now().system, .lasted = 1345678us}};
-  story.then(ClientsSeen{{.stuck = {{4711, {.service = "cpg", .unread_for = 4s}}}}});
+  story.then(ClientsSeen{{.stuck = {{4711, 4s}}, .behind = {{4712, 2624}}}});
   return story.read(TotemRead{troubled}).wait(1s);
 }
 

@@ -140,12 +140,6 @@ TEST(OptionsTest, TheLastOfTwoOppositeSwitchesCounts) {
   EXPECT_TRUE(options({"--no-collector.links", "--collector.links"}).links);
 }
 
-TEST(OptionsTest, HelpNamesTheRiskOfClientQueues) {
-  const std::string help = information({"--help"});
-  const std::size_t flag = help.find("collector.client-queues");
-  EXPECT_LT(help.find("crash", flag), help.find("collector.process"));
-}
-
 TEST(OptionsTest, HelpNamesEveryFlagAndFitsATerminal) {
   const std::string help = information({"--help"});
   EXPECT_EQ(information({"-h"}), help);

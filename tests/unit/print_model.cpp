@@ -228,7 +228,7 @@ void PrintTo(const Totem& totem, std::ostream* out) {
     *out << row.key << " " << text(row.place.get(totem)) << " ";
   }
   *out << "pauses " << text(totem.pauses) << " records_pauses " << totem.records_pauses
-       << " queued " << text(totem.queued) << " settings " << text(totem.settings) << "}";
+       << " settings " << text(totem.settings) << "}";
 }
 
 void PrintTo(const Crypto& crypto, std::ostream* out) {
@@ -265,7 +265,7 @@ void PrintTo(const Present& present, std::ostream* out) {
        << " totem " << text(present.totem) << " running " << text(present.running)
        << " redundant_rings " << text(present.redundant_rings) << " next_start "
        << (present.next_start ? present.next_start->file : "unknown") << " clients "
-       << (present.clients ? text(present.clients->services.size()) : "unknown") << "}";
+       << (present.clients ? text(present.clients->connections.size()) : "unknown") << "}";
 }
 
 void PrintTo(const QuorumHistory& history, std::ostream* out) {

@@ -161,9 +161,6 @@ class RandomEvents {
     if (chance(50)) {
       totem.settings.crypto = {.model = name(), .cipher = name(), .hash = name()};
     }
-    if (chance(50)) {
-      totem.queued = {{name(), below(9)}};
-    }
     for (std::uint32_t i = below(4); i > 0; --i) {  // corosync keeps ten
       pauses_.insert(pauses_.begin(), {.at = SystemTime{std::chrono::milliseconds{++last_pause_}}});
     }
@@ -182,9 +179,10 @@ class RandomEvents {
     event.activity = activity_;
   }
   void fill(ClientsSeen& event) {
-    const Clients::Service service{.connections = below(9),
-                                   .unread_for = std::chrono::seconds{below(9)}};
-    event.clients = {.services = {{name(), service}}, .shows_reads = chance(80)};
+    event.clients = {.connections = {{name(), below(9)}}, .queued = maybe<std::uint64_t>()};
+    if (chance(80)) {
+      event.clients.unread_for = std::chrono::seconds{below(9)};
+    }
   }
 
   void fill(SourceRead& event) { event.source = source(); }

@@ -778,29 +778,5 @@ TEST_F(ReadingsTest, AConnectionThatAnsweredWithAnErrorIsFinalizedAtOnce) {
   EXPECT_EQ(drain_.next_look(), std::nullopt);
 }
 
-TEST_F(ReadingsTest, NoKeyOfAClientIsReadWhileNoneIsBehind) {
-  fake_corosync::change(
-      [](Cluster& cluster) { cluster.cmap["runtime.config.totem.knet_mtu"] = std::uint32_t{0}; });
-  // It stands for another program's connection. No process and no other test has that id.
-  constexpr pid_t most_pids = 4'194'304;
-  const std::filesystem::path directory =
-      "/dev/shm/qb-1-" + std::to_string(most_pids + getpid()) + "-1";
-  std::filesystem::create_directory(directory);
-  (void)read();
-  const auto listings_within = [&](Duration time, bool is_behind) {
-    const auto before = fake_corosync::calls("cmap_iter_init");
-    for (const SteadyTime end = now_ + time; now_ < end; now_ += 5s) {
-      Request request = everything();
-      request.is_client_behind = is_behind;
-      (void)read(request);
-    }
-    return fake_corosync::calls("cmap_iter_init") - before;
-  };
-  EXPECT_EQ(listings_within(2min, false), 0);
-  EXPECT_EQ(listings_within(10s, true), 0);
-  EXPECT_GT(listings_within(10s, true), 0);
-  std::filesystem::remove(directory);
-}
-
 }  // namespace
 }  // namespace corosync_exporter::watch

@@ -430,9 +430,12 @@ inline Story hostile_names() {
   });
   reading.info = {.cluster_name = "\\n\"\n", .transport = "# HELP", .provider = "\\\\"};
   return story.read(reading)
-      .then(TotemRead{{.queued = {{"<b>\"\n", 2624}}}})
-      .then(ClientsSeen{{.services = {{"cmap", {}}, {"cpg", {.connections = 2, .unread_for = 14s}}},
-                         .stuck = {{4711, {.service = "cpg", .unread_for = 14s}}}}})
+      .then(TotemRead{})
+      .then(ClientsSeen{{.connections = {{"cmap", 0}, {"cpg", 2}},
+                         .unread_for = 14s,
+                         .stuck = {{4711, 14s}},
+                         .queued = 2624,
+                         .behind = {{4712, 2624}}}})
       .wait(1s);
 }
 

@@ -28,13 +28,13 @@ void expect_one_beginning_and_one_end(const Event& stuck, const Event& free, con
 }
 
 TEST(SymptomsTest, AStuckSocketIsToldOnce) {
-  expect_one_beginning_and_one_end(ClientsSeen{{.stuck = {{1, {.service = "cpg"}}}}}, ClientsSeen{},
+  expect_one_beginning_and_one_end(ClientsSeen{{.stuck = {{1, Duration{}}}}}, ClientsSeen{},
                                    {.service = "cpg", .socket = 1});
 }
 
-TEST(SymptomsTest, AProcessWithAQueueIsToldOnce) {
-  expect_one_beginning_and_one_end(TotemRead{{.queued = {{"pmxcfs", 1}}}}, TotemRead{},
-                                   {.process = "pmxcfs"});
+TEST(SymptomsTest, ASocketThatIsBehindIsToldOnce) {
+  expect_one_beginning_and_one_end(ClientsSeen{{.behind = {{1, 52}}}}, ClientsSeen{},
+                                   {.service = "cpg", .socket = 1, .is_behind = true});
 }
 
 }  // namespace

@@ -34,7 +34,7 @@ class ClientSocketsTest : public ::testing::Test {
   }
 
   // Polls every 5 s, and takes the looks that it asks for. Returns their number.
-  int watch(const Queue& queue, Duration time, Duration pace = ClientSockets::look_every) {
+  int watch(const Queue& queue, Duration time, Duration pace = 10ms) {
     int looks = 0;
     for (const Duration end = passed + time; passed < end; passed += pace) {
       if (passed % 5s == Duration::zero()) {
@@ -43,12 +43,19 @@ class ClientSocketsTest : public ::testing::Test {
         sockets.see(client, queue(passed), begin + passed);
         ++looks;
       }
-      was_stuck = was_stuck || !sockets.clients().stuck.empty();
+      const model::Clients clients = sockets.clients();
+      was_stuck = was_stuck || !clients.stuck.empty();
+      was_behind = was_behind || clients.queued || !clients.behind.empty();
     }
     return looks;
   }
 
   static std::uint32_t one_message(Duration /*time*/) { return 1; }
+  static std::uint32_t none(Duration /*time*/) { return 0; }
+  // It reads half as fast as it should.
+  static std::uint32_t growing(Duration time) {
+    return static_cast<std::uint32_t>(1 + time / 50ms - (time + 20ms) / 100ms);
+  }
 
   std::string service = "cpg";
   Kind kind = Kind::stream;  // of the client's socket
@@ -57,13 +64,14 @@ class ClientSocketsTest : public ::testing::Test {
   SteadyTime begin{1h};
   Duration passed{};
   bool was_stuck = false;
+  bool was_behind = false;
 };
 
 TEST_F(ClientSocketsTest, CountsTheConnectionsOfOthersByService) {
   for (const char* const path : {"", "/var/run/"}) {
     ASSERT_TRUE(sockets.see_all(machine(0, path), {own}, {}));
     EXPECT_EQ(sockets.clients(),
-              (model::Clients{.services = {{"cpg", {.connections = 1}}, {"quorum", {}}}}));
+              (model::Clients{.connections = {{"cpg", 1}, {"quorum", 0}}, .unread_for = 0s}));
     EXPECT_FALSE(sockets.has_unread());
   }
   EXPECT_FALSE(sockets.see_all(machine(0, "/tmp/"), {own}, {}));
@@ -73,7 +81,7 @@ TEST_F(ClientSocketsTest, AClientThatConnectsDuringTheBootHasThirtySecondsToStar
   begin = SteadyTime{80s};
   watch(one_message, 30s);
   EXPECT_FALSE(was_stuck);
-  EXPECT_EQ(sockets.clients().services.at("cpg").unread_for, 25s);
+  EXPECT_EQ(sockets.clients().unread_for, 25s);
   watch(one_message, 10ms);
   EXPECT_TRUE(was_stuck);
   watch([](Duration) { return 0; }, 10s - 10ms);
@@ -86,54 +94,73 @@ TEST_F(ClientSocketsTest, OneMessageThatWaitsFourSecondsShowsAStuckClient) {
   watch(one_message, 3990ms);
   EXPECT_FALSE(was_stuck);
   watch(one_message, 20ms);
-  EXPECT_EQ(sockets.clients().stuck.at(client).service, "cpg");
+  EXPECT_TRUE(sockets.clients().stuck.contains(client));
   EXPECT_EQ(watch(one_message, 6s), 0);
-  EXPECT_EQ(sockets.clients().services.at("cpg").unread_for, 10s);
+  EXPECT_EQ(sockets.clients().unread_for, 10s);
   watch([](Duration) { return 0; }, 5s);
-  EXPECT_EQ(sockets.clients().services.at("cpg").unread_for, 0s);
-  EXPECT_FALSE(sockets.clients().is_one_behind);
+  EXPECT_EQ(sockets.clients().unread_for, 0s);
 }
 
-TEST_F(ClientSocketsTest, OneMessageOfVotequorumDoesNotCountButTwoDo) {
-  service = "votequorum";
-  EXPECT_EQ(watch(one_message, 1min), 0);
-  EXPECT_FALSE(was_stuck);
-  EXPECT_FALSE(sockets.clients().is_one_behind);
-  EXPECT_EQ(sockets.clients().services.at(service), (model::Clients::Service{.connections = 1}));
-  watch([](Duration) { return 2; }, 4010ms);
-  EXPECT_EQ(sockets.clients().stuck.at(client).service, service);
-  watch(one_message, 5s);
-  EXPECT_TRUE(sockets.clients().stuck.empty());
-  EXPECT_FALSE(sockets.clients().is_one_behind);
-}
-
-TEST_F(ClientSocketsTest, OneMessageOfEachOtherServiceCounts) {
-  for (const char* const other : {"cfg", "cmap", "cpg", "quorum"}) {
+TEST_F(ClientSocketsTest, ClientsOfOtherServicesAreOnlyCounted) {
+  for (const char* const other : {"cfg", "cmap", "quorum", "votequorum"}) {
     service = other;
     sockets = {};
-    watch(one_message, 5s);
-    EXPECT_EQ(sockets.clients().stuck.at(client).service, other);
+    EXPECT_EQ(watch([](Duration) { return 7; }, 35s), 0);
+    EXPECT_FALSE(was_stuck || was_behind || sockets.has_unread()) << other;
+    EXPECT_EQ(sockets.clients().connections.at(other), 1);
+    EXPECT_EQ(sockets.clients().unread_for, 0s);
   }
 }
 
-TEST_F(ClientSocketsTest, ADatagramOfVotequorumPutsNoClientBehind) {
+TEST_F(ClientSocketsTest, AWaitingDatagramIsOneMessageAndShowsNoReads) {
   kind = Kind::datagram;
-  for (const std::string of : {"cpg", "votequorum"}) {
-    own_name = "qb-1-2-3-" + of + "-event";
-    sockets = {};
-    watch([](Duration) { return 80; }, 5s);
-    EXPECT_EQ(sockets.clients().is_one_behind, of == "cpg");
-  }
+  own_name = "qb-1-2-3-cpg-event";
+  watch([](Duration) { return 80; }, 35s);
+  EXPECT_EQ(sockets.clients(),
+            (model::Clients{
+                .connections = {{"cpg", 1}, {"quorum", 0}}, .queued = 1, .behind = {{client, 1}}}));
 }
 
-TEST_F(ClientSocketsTest, AClientThatReadsHalfAsFastAsItShouldIsBehindAndNotStuck) {
-  const auto growing = [](Duration time) {
-    return static_cast<std::uint32_t>(1 + time / 50ms - (time + 20ms) / 100ms);
-  };
+TEST_F(ClientSocketsTest, ASlowClientIsBehindFromThirtySecondsOnUntilItsQueueIsEmpty) {
   watch(growing, 5s);
-  EXPECT_LT(watch(growing, 1min), 12 * 10);
+  EXPECT_LT(watch(growing, 25s), 5 * 10);
+  EXPECT_FALSE(was_behind);
+  watch(growing, 10ms);
+  EXPECT_EQ(sockets.clients().queued, growing(30s));
+  EXPECT_EQ(sockets.clients().behind.at(client), growing(30s));
+  sockets.excuse_suspects();
+  EXPECT_EQ(sockets.clients().behind.size(), 1);
   EXPECT_FALSE(was_stuck);
-  EXPECT_TRUE(sockets.clients().is_one_behind);
+  watch(none, 5s);
+  EXPECT_EQ(sockets.clients().queued, std::nullopt);
+  EXPECT_TRUE(sockets.clients().behind.empty());
+}
+
+TEST_F(ClientSocketsTest, AFullQueueThatIsShorterOnlyForMomentsIsNotStuck) {
+  watch([](Duration time) { return time % 500ms == 333ms ? 51 : 52; }, 10s,
+        ClientSockets::look_every);
+  EXPECT_FALSE(was_stuck);
+}
+
+TEST_F(ClientSocketsTest, AnEmptyQueueOrAnExcuseBeginsTheThirtySecondsAgain) {
+  watch(growing, 25s);
+  watch(none, 5s);
+  watch(growing, 20s + 10ms);
+  sockets.excuse_suspects();
+  watch(growing, 25s);
+  EXPECT_FALSE(was_behind);
+}
+
+TEST_F(ClientSocketsTest, AFrozenClientHasItsMessagesCountedButIsToldOnlyAsStuck) {
+  watch(one_message, 35s);
+  EXPECT_EQ(sockets.clients().queued, 1);
+  EXPECT_EQ(sockets.clients().stuck.size(), 1);
+  EXPECT_TRUE(sockets.clients().behind.empty());
+}
+
+TEST_F(ClientSocketsTest, TwoLooksFarApartPutNoClientBehind) {
+  watch(growing, 2min, 1min);
+  EXPECT_FALSE(was_behind);
 }
 
 TEST_F(ClientSocketsTest, TimeWithoutALookProvesNothing) {
@@ -154,7 +181,7 @@ TEST_F(ClientSocketsTest, AnExcuseHelpsOnlyAClientThatIsNotStuckYet) {
 TEST_F(ClientSocketsTest, AClientThatHasGoneIsForgotten) {
   watch(one_message, 1s);
   sockets.see(client, std::nullopt, begin + passed);
-  EXPECT_EQ(sockets.clients().services.at("cpg").connections, 0U);
+  EXPECT_EQ(sockets.clients().connections.at("cpg"), 0U);
   EXPECT_TRUE(sockets.suspects().empty());
 }
 

@@ -57,6 +57,11 @@ INSTANTIATE_TEST_SUITE_P(
                                                       {"totem.interface.0.knet_transport", "udp"},
                                                       {"nodelist.node.1.quorum_votes", "1"},
                                                       {"quorum.two_node", "0"}})},
+                      ChecksumCase{"settings_that_corosync_does_not_know",
+                                   with(two_nodes(), {{"totem.novel", "1"},
+                                                      {"totem.interface.0.novel", "1"},
+                                                      {"totem.interface.0.member.novel", "1"},
+                                                      {"runtime.config.totem.novel", "1"}})},
                       ChecksumCase{"a_value_in_force_spelled_out",
                                    with(two_nodes(), {{"totem.join", "50"}})}),
     [](const auto& row) { return row.param.name; });
@@ -77,6 +82,8 @@ INSTANTIATE_TEST_SUITE_P(
                                         {"nodelist.node.1.ring0_addr", "10.0.0.1"}})},
         ChecksumCase{"votes", with(two_nodes(), {{"nodelist.node.1.quorum_votes", "2"}})},
         ChecksumCase{"port", with(two_nodes(), {{"totem.interface.0.mcastport", "5415"}})},
+        ChecksumCase{"uuid", with(two_nodes(), {{"totem.cluster_uuid", "8a1c"}})},
+        ChecksumCase{"member", with(two_nodes(), {{"totem.interface.1.member.0", "10.1.0.1"}})},
         ChecksumCase{"flag", with(two_nodes(), {{"quorum.two_node", "1"}})}),
     [](const auto& row) { return row.param.name; });
 

@@ -12,7 +12,7 @@ _corosync_prometheus_job:
 # The targets' labels must not replace those of the exporter, so this follows the user's own steps.
 _corosync_prometheus_label_drop:
   action: labeldrop
-  regex: check|cluster_name|flag|link|message|node|node_id|phase|process|quorum|reason|ring|severity|source
+  regex: check|cluster_name|flag|link|message|node|node_id|phase|quorum|reason|ring|severity|source
 _corosync_prometheus_options: >-
   {{ corosync_prometheus_scrape_options | combine({'relabel_configs':
        corosync_prometheus_scrape_options.relabel_configs | default([], true) + [_corosync_prometheus_label_drop]}) }}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// The settings that corosync knows, from 2.4 to its main branch after 3.1.10.
+//
+// The exporter asks for each of them by name, and NEVER lists keys. A cmap iterator rests on a key
+// between two calls (libqb's trie.c). If that key is deleted twice meanwhile, by two reloads or by
+// a client that reconnects, corosync ends with SIGSEGV. If it is deleted once, it seems to stay, so
+// votequorum would keep an old two_node, and an isolated node its quorum.
+//
+// Pure.
+#pragma once
+
+#include <array>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace corosync_exporter::config {
+
+// The keys of totem's table, each link's included, and those below runtime.config that have their
+// values in force. Without the numbered keys below member_prefix.
+[[nodiscard]] const std::vector<std::string>& totem_keys();
+// Whether the key is among totem_keys, or is the address of a `member`.
+[[nodiscard]] bool is_known_in_totem(std::string_view key);
+// Whether a reload applies the setting of totem or of a link with this name, such as "token".
+[[nodiscard]] bool is_reloaded_in_totem(std::string_view name);
+
+// From corosync.conf(5), votequorum(5) and corosync-qdevice(8).
+inline constexpr std::array compared_node_fields{
+    "nodeid",     "name",       "quorum_votes", "ring0_addr", "ring1_addr", "ring2_addr",
+    "ring3_addr", "ring4_addr", "ring5_addr",   "ring6_addr", "ring7_addr"};
+inline constexpr std::array compared_quorum_keys{"quorum.provider",
+                                                 "quorum.expected_votes",
+                                                 "quorum.expected_votes_tracking",
+                                                 "quorum.two_node",
+                                                 "quorum.wait_for_all",
+                                                 "quorum.last_man_standing",
+                                                 "quorum.last_man_standing_window",
+                                                 "quorum.auto_tie_breaker",
+                                                 "quorum.auto_tie_breaker_node",
+                                                 "quorum.allow_downscale",
+                                                 "quorum.device.model",
+                                                 "quorum.device.votes",
+                                                 "quorum.device.timeout",
+                                                 "quorum.device.sync_timeout",
+                                                 "quorum.device.master_wins",
+                                                 "quorum.device.net.host",
+                                                 "quorum.device.net.port",
+                                                 "quorum.device.net.algorithm",
+                                                 "quorum.device.net.tie_breaker",
+                                                 "quorum.device.net.tls",
+                                                 "quorum.device.heuristics.mode"};
+
+}  // namespace corosync_exporter::config
