@@ -491,9 +491,9 @@ inline constexpr auto totem_table = std::to_array<Description>({
      .help =
          "Checksum of the active configuration; nodes with the same configuration have the same.",
      .more = "It covers the settings that corosync knows in `totem`, `nodelist` and `quorum`, "
-             "without secrets and those of "
-             "single nodes. Order, written defaults and unused settings do not matter. It is "
-             "absent while [a setting is unknown](corosync-conf.md#after-a-reload)."},
+             "without secrets and those of single nodes. Order, written defaults and unused "
+             "settings do not matter. It is absent while [a setting is "
+             "unknown](corosync-conf.md#after-a-reload)."},
     {.name = "corosync_config_last_reload_successful",
      .lifetime = Lifetime::reading,
      .help = "Whether corosync could apply corosync.conf when it last reloaded it.",
