@@ -13,7 +13,7 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 import case
 import clients
 from qdevice import CONF, SYNC_TIMEOUT_SECONDS, TOOLS, VOTE_SECONDS, Qdevice
-from waiting import wait_until
+from waiting import every, wait_until
 
 OFTEN = '--corosync.poll-interval=1s'
 
@@ -87,13 +87,14 @@ class QdeviceTest(case.ClusterCase):
         page = self._wait_for_vote(exporter, 1)
         self.assertEqual(page.value('corosync_qdevice_alive', node_id='1'), 1)
 
-    def test_a_frozen_device_is_a_stuck_client_after_a_change_of_the_membership(self):
+    def test_a_frozen_device_does_not_vote_and_is_no_stuck_client(self):
         exporter = self.start_connected_exporter(1, OFTEN)
         self.addCleanup(self.device.kill, 1)
         self.device.freeze(1)
-        self.lab.stop(2)
-        warning, = wait_until(lambda: clients.warnings(exporter), case.READ_SECONDS, 'the page warns')
-        self.assertIn('a client of votequorum', warning)
+        self.lab.stop(2)  # its messages about this stay unread
+        wait_until(lambda: ('qdevice_not_voting', 1) in warnings(exporter), case.READ_SECONDS, 'the page warns')
+        for _ in every(0.5, 8):
+            self.assertEqual(clients.warnings(exporter), [])
 
     def test_the_devices_vote_keeps_quorum_for_the_remaining_node(self):
         exporter = self.start_connected_exporter(1, OFTEN)
