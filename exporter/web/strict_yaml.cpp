@@ -43,7 +43,7 @@ std::size_t find_hidden_break(std::string_view text) {
 void check_characters(std::string_view text) {
   const auto refuse_at = [&](std::size_t position, const std::string& complaint) {
     if (position < text.size()) {
-      throw YamlError(line_at(text, position), "", complaint);
+      throw YamlError(line_at(text, position), complaint);
     }
   };
   const auto position_of = [&](std::string_view::const_iterator iterator) {
@@ -106,7 +106,7 @@ class Parser {
     }
     // libyaml adds a line break to the last line if it has none, and may report the line after it.
     const int line = static_cast<int>(raw_.problem_mark.line) + 1;
-    throw YamlError(std::min(line, last_line_), "", complaint);
+    throw YamlError(std::min(line, last_line_), complaint);
   }
 
   int last_line_;
@@ -179,21 +179,12 @@ class TreeBuilder {
     return !open_.empty() && open_.back().node.kind == Kind::mapping && !open_.back().next_key;
   }
 
-  // The dotted path of the value that is being read.
-  [[nodiscard]] std::string path() const {
-    std::string path;
-    for (const Open& open : open_) {
-      path = dotted(path, open.node.key);
-    }
-    return open_.empty() ? path : dotted(path, open_.back().next_key.value_or(""));
+  [[noreturn]] static void refuse(const yaml_event_t& event, const std::string& complaint) {
+    throw YamlError(line_of(event), complaint);
   }
 
-  [[noreturn]] void refuse(const yaml_event_t& event, const std::string& complaint) const {
-    throw YamlError(line_of(event), path(), complaint);
-  }
-
-  void check_properties(const yaml_event_t& event, const unsigned char* tag,
-                        const unsigned char* anchor) const {
+  static void check_properties(const yaml_event_t& event, const unsigned char* tag,
+                               const unsigned char* anchor) {
     if (anchor != nullptr) {
       refuse(event, "anchors are not supported");
     }
@@ -228,7 +219,7 @@ class TreeBuilder {
     mapping.next_key = text;
     mapping.next_line = line_of(event);
     if (!mapping.keys.insert(text).second) {
-      refuse(event, "appears twice");
+      refuse(event, "this key appears twice");
     }
   }
 
@@ -237,7 +228,7 @@ class TreeBuilder {
       refuse(event, "a key must be a plain string");
     }
     if (open_.size() == deepest) {
-      refuse(event, "is nested too deeply");
+      refuse(event, "this is nested too deeply");
     }
     open_.push_back({.node = new_node(event, kind, "")});
   }
@@ -283,10 +274,6 @@ YamlNode parse_strict_yaml(std::string_view text) {
     goes_on = builder.take(*event.get());
   }
   return builder.take_root();
-}
-
-std::string dotted(const std::string& path, const std::string& key) {
-  return path.empty() || key.empty() ? path + key : path + "." + key;
 }
 
 }  // namespace corosync_exporter::web

@@ -12,7 +12,6 @@
 #include <stdexcept>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 namespace corosync_exporter::web {
@@ -26,25 +25,19 @@ struct YamlNode {
   std::vector<YamlNode> children{};  // of a list or a mapping, in the file's order
 };
 
-// The message says in one sentence what is wrong.
+// The message says in one sentence what is wrong. It quotes nothing of the text: after a slip, even
+// a key may be a password.
 class YamlError : public std::runtime_error {
  public:
-  // `key`: the dotted path of the wrong value, as far as it is known.
-  YamlError(int line, std::string key, const std::string& complaint)
-      : std::runtime_error(complaint), line_(line), key_(std::move(key)) {}
+  YamlError(int line, const std::string& complaint) : std::runtime_error(complaint), line_(line) {}
 
   [[nodiscard]] int line() const { return line_; }
-  [[nodiscard]] const std::string& key() const { return key_; }
 
  private:
   int line_;
-  std::string key_;
 };
 
 // Returns a null node for an empty text. Throws YamlError.
 [[nodiscard]] YamlNode parse_strict_yaml(std::string_view text);
-
-// "section", "key" -> "section.key", for messages.
-[[nodiscard]] std::string dotted(const std::string& path, const std::string& key);
 
 }  // namespace corosync_exporter::web

@@ -7,6 +7,7 @@
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -92,8 +93,17 @@ Pem pem_of(const std::string& setting, const std::string& path, const std::strin
   throw TlsError(what + ": " + why);
 }
 
+// A path that leads to no file may be the key itself, or its password.
 [[noreturn]] void refuse(const Pem& pem, const std::string& why) {
-  refuse(pem.path.empty() ? pem.setting : pem.setting + " " + pem.path, why);
+  const bool exists = ::access(pem.path.c_str(), F_OK) == 0;
+  refuse(exists ? pem.setting + " " + pem.path : pem.setting, why);
+}
+
+// By its place in the list, and not by its text.
+[[noreturn]] void refuse_entry(const std::string& setting, const std::vector<std::string>& list,
+                               const std::string& entry) {
+  const auto number = std::ranges::find(list, entry) - list.begin() + 1;
+  refuse(setting, "entry " + std::to_string(number) + " is unknown");
 }
 
 // For calls that fail only if there is no memory.
@@ -270,7 +280,7 @@ void set_ciphers(SSL_CTX* context, const TlsSettings& settings) {
     const auto found =
         std::ranges::find(known, name, &std::pair<std::string_view, const SSL_CIPHER*>::first);
     if (found == known.end()) {
-      refuse("cipher_suites", "\"" + name + "\" is unknown");
+      refuse_entry("cipher_suites", settings.cipher_suites, name);
     }
     if (SSL_CIPHER_get_version(found->second) != std::string_view("TLSv1.3")) {
       list += (list.empty() ? "" : ":") + std::string(SSL_CIPHER_get_name(found->second));
@@ -314,7 +324,7 @@ void set_groups(SSL_CTX* context, const TlsSettings& settings) {
     const auto* const found =
         std::ranges::find(known, name, &std::pair<std::string_view, std::string_view>::first);
     if (found == known.end()) {
-      refuse("curve_preferences", "\"" + name + "\" is unknown");
+      refuse_entry("curve_preferences", settings.curve_preferences, name);
     }
     if (groups.find(found->second) == std::string::npos) {  // OpenSSL 3.0 accepts no duplicates
       groups += (groups.empty() ? "" : ":") + std::string(found->second);

@@ -12,7 +12,6 @@
 #include <system_error>
 
 #include "base/parse_number.h"
-#include "base/utf8.h"
 #include "web/bcrypt.h"
 #include "web/strict_yaml.h"
 
@@ -29,15 +28,20 @@ constexpr int highest_usable_cost = 18;
 
 // ---- Values ------------------------------------------------------------------------------------
 
-// A value and its dotted path.
+// A value and its dotted path. The path has only our own words, because a key that we do not know
+// may be a secret, as in `basic_auth_users: {name:password}`. The line shows the rest.
 struct Field {
   const YamlNode& node;
   std::string path;
 
   [[noreturn]] void refuse(const std::string& complaint) const {
-    throw YamlError(node.line, path, complaint);
+    throw YamlError(node.line, path.empty() ? complaint : path + ": " + complaint);
   }
 };
+
+std::string dotted(const std::string& path, std::string_view key) {
+  return (path.empty() ? path : path + ".") + std::string{key};
+}
 
 template <typename Value>
 struct Named {
@@ -45,10 +49,10 @@ struct Named {
   Value value;
 };
 
-template <typename Value, std::size_t count>
-std::string names_of(const std::array<Named<Value>, count>& choices) {
+template <typename Choices>
+std::string names_of(const Choices& choices) {
   std::string names;
-  for (const Named<Value>& choice : choices) {
+  for (const auto& choice : choices) {
     names += (names.empty() ? "" : ", ") + std::string{choice.name};
   }
   return names;
@@ -158,7 +162,7 @@ std::chrono::nanoseconds duration_of(const Field& field) {
 // ---- Sections ----------------------------------------------------------------------------------
 
 struct Known {
-  std::string_view key;
+  std::string_view name;
   std::function<void(const Field&)> read;
 };
 
@@ -170,21 +174,20 @@ bool is_section(const Field& field) {
   return !field.node.children.empty();
 }
 
-std::vector<Field> fields_of(const Field& section) {
-  std::vector<Field> fields;
-  for (const YamlNode& node : section.node.children) {
-    fields.push_back({.node = node, .path = dotted(section.path, node.key)});
+// The row that has the key of this child of the section.
+template <typename Rows>
+const auto& row_of(const Field& section, const YamlNode& child, const Rows& rows) {
+  const auto found = std::ranges::find(rows, child.key, &Rows::value_type::name);
+  if (found == rows.end()) {
+    Field{.node = child, .path = section.path}.refuse("this key must be one of " + names_of(rows));
   }
-  return fields;
+  return *found;
 }
 
 void read_section(const Field& section, const std::vector<Known>& known) {
-  for (const Field& field : fields_of(section)) {
-    const auto found = std::ranges::find(known, field.node.key, &Known::key);
-    if (found == known.end()) {
-      field.refuse("is not known");
-    }
-    found->read(field);
+  for (const YamlNode& node : section.node.children) {
+    const Known& row = row_of(section, node, known);
+    row.read({.node = node, .path = dotted(section.path, row.name)});
   }
 }
 
@@ -232,17 +235,6 @@ std::string header_value_of(const Field& field) {
   return first == std::string::npos ? "" : value.substr(first, last - first + 1);
 }
 
-// The key for messages: always a single line, and not a long one.
-std::string printable(std::string key) {
-  constexpr std::size_t longest = 100;
-  if (const auto hash = key.find("$2"); hash != std::string::npos) {
-    key = key.substr(0, hash) + "(a hash)";  // someone swapped a name and its hash
-  }
-  std::ranges::replace_if(
-      key, [](unsigned char c) { return c < ' '; }, '?');
-  return shortened(key, longest);
-}
-
 class Reader {
  public:
   explicit Reader(std::filesystem::path directory) : directory_(std::move(directory)) {}
@@ -264,11 +256,14 @@ class Reader {
 
  private:
   void remark(const std::string& key, const std::string& sentence) {
-    config_.remarks.push_back(printable(key) + ": " + sentence);
+    config_.remarks.push_back(key + ": " + sentence);
   }
 
   [[nodiscard]] std::string path_of(const Field& field) const {
     const std::string path = text_of(field);
+    if (path.find("-----BEGIN") != std::string::npos) {
+      field.refuse("must be a path; for the text itself, remove _file from this name");
+    }
     return path.empty() ? path : (directory_ / path).string();
   }
 
@@ -374,17 +369,14 @@ class Reader {
     if (!is_section(section)) {
       return;
     }
-    for (const Field& field : fields_of(section)) {
-      const auto* const known =
-          std::ranges::find(configurable_headers, field.node.key, &ConfigurableHeader::name);
-      if (known == configurable_headers.end()) {
-        field.refuse("is a header that cannot be configured");
-      }
+    for (const YamlNode& node : section.node.children) {
+      const ConfigurableHeader& known = row_of(section, node, configurable_headers);
+      const Field field{.node = node, .path = dotted(section.path, known.name)};
       std::string value = header_value_of(field);
       if (value.empty()) {
         continue;
       }
-      const auto& values = known->values;
+      const auto& values = known.values;
       if (!values[0].empty() && std::ranges::find(values, value) == values.end()) {
         field.refuse("must be " + std::string{values[0]} +
                      (values[1].empty() ? "" : " or " + std::string{values[1]}));
@@ -398,21 +390,23 @@ class Reader {
       remark(section.path, "is empty, so no password is required");
       return;
     }
-    for (const Field& field : fields_of(section)) {
-      if (field.node.key.find(':') != std::string::npos) {
-        field.refuse("has a colon, which basic authentication does not allow in a name");
+    for (const YamlNode& node : section.node.children) {
+      const Field field{.node = node, .path = section.path};
+      if (node.key.find(':') != std::string::npos) {
+        field.refuse("a name cannot have a colon; put a space between the colon and the hash");
       }
       const std::string hash = text_of(field);
       const std::optional<int> cost = bcrypt_cost(hash);
       if (!cost) {
-        field.refuse("must be a bcrypt hash, such as htpasswd -nBC 10 prints");
+        field.refuse("needs a bcrypt hash after each name, such as htpasswd -nBC 10 prints");
       }
       if (*cost > highest_usable_cost) {
         field.refuse("has a bcrypt cost of " + std::to_string(*cost) +
                      ", but the maximum is 18: a higher one takes longer than a scrape waits");
       }
       if (*cost >= slow_cost) {
-        remark(field.path, "has a bcrypt cost of " + std::to_string(*cost) +
+        remark(field.path, "has a bcrypt cost of " + std::to_string(*cost) + " in line " +
+                               std::to_string(node.line) +
                                ", so each check of a new password takes seconds of CPU");
       }
       config_.users.emplace(field.node.key, hash);
@@ -446,8 +440,7 @@ class Reader {
 // ---- The file ----------------------------------------------------------------------------------
 
 std::string message(const std::filesystem::path& file, const YamlError& error) {
-  return file.string() + ":" + std::to_string(error.line()) + ": " +
-         (error.key().empty() ? "" : printable(error.key()) + ": ") + error.what();
+  return file.string() + ":" + std::to_string(error.line()) + ": " + error.what();
 }
 
 [[noreturn]] void refuse_file(const std::filesystem::path& file, const std::string& complaint) {

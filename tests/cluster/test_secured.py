@@ -389,13 +389,13 @@ class SecuredTest(WithPrometheus, case.FakeCase):
         file = self.home / 'web.yml'
         for what, config, complaint in (
                 ('an unknown key', TLS + 'tls_server_confg: {}\n',
-                 f'{file}:5: tls_server_confg: '),
+                 f'{file}:5: this key must be one of tls_server_config, '),
                 ('no such certificate', TLS.replace('server.crt', 'missing.crt'),
-                 f'{file}:2: tls_server_config: cert_file {self.home}/missing.crt: '),
+                 f'{file}:2: tls_server_config: cert_file: No such file'),
                 ("another's key", TLS.replace('server.key', 'strange.key'),
                  f'{file}:2: tls_server_config: key_file {self.home}/strange.key: '),
                 ('a password as it is', f'basic_auth_users:\n  {NAME}: {PASSWORD}\n',
-                 f'{file}:2: basic_auth_users.{NAME}: '),
+                 f'{file}:2: basic_auth_users: '),
                 ('no such file', None, f'{file}: ')):
             with self.subTest(what):
                 file.unlink(missing_ok=True)

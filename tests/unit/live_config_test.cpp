@@ -79,7 +79,7 @@ TEST_F(LiveConfigTest, AnInvalidFileAtTheStartIsAnError) {
     const LiveConfig config{file_, log_};
     FAIL() << "did not throw";
   } catch (const WebConfigError& error) {
-    EXPECT_EQ(std::string{error.what()}.find(file_.string() + ":1: basic_auth_user"), 0U)
+    EXPECT_EQ(std::string{error.what()}.find(file_.string() + ":1: this key must be"), 0U)
         << error.what();
   }
 }
@@ -94,7 +94,7 @@ TEST_F(LiveConfigTest, AMissingCertificateAtTheStartIsAnError) {
     EXPECT_EQ(text.find(file_.string() + ":2: tls_server_config: "), 0U) << text;
     EXPECT_EQ(text.find('\n'), std::string::npos);
     if (COROSYNC_EXPORTER_HAS_TLS != 0) {
-      EXPECT_NE(text.find((directory_.path() / "none.crt").string()), std::string::npos) << text;
+      EXPECT_NE(text.find("cert_file: No such file"), std::string::npos) << text;
     } else {
       EXPECT_NE(text.find("this build cannot serve HTTPS"), std::string::npos) << text;
     }
@@ -158,7 +158,7 @@ TEST_F(LiveConfigTest, AfterAFailureTheOldConfigurationStaysInForce) {
   ASSERT_TRUE(wait_until([&] { return config.reloads()->last_succeeded; }));
   EXPECT_EQ(config.reloads()->failures, 2U);
   EXPECT_EQ(count(log_file_.text(), "not reloaded"), 2U);
-  EXPECT_EQ(count(log_file_.text(), "nonsense"), 1U);
+  EXPECT_EQ(count(log_file_.text(), "this key must be"), 1U);
 }
 
 TEST_F(LiveConfigTest, AChangeDoesNotSucceedBeforeItIsInForce) {
@@ -222,7 +222,7 @@ TEST_F(LiveConfigTest, EachFailedRereadIsReported) {
     config.reread();
     ASSERT_TRUE(wait_until([&] { return count(log_file_.text(), "not reloaded") == times; }));
   }
-  EXPECT_EQ(count(log_file_.text(), "nonsense"), 3U);
+  EXPECT_EQ(count(log_file_.text(), "this key must be"), 3U);
   ASSERT_TRUE(wait_until([&] { return config.reloads()->failures == 1; }));
   EXPECT_FALSE(config.reloads()->last_succeeded);
   EXPECT_EQ(config.rules()->config.headers.size(), 1U);
@@ -280,7 +280,7 @@ TEST_F(LiveConfigTest, ARequestedRereadLoadsTheCertificate) {
   std::filesystem::remove(directory_.path() / "server.key");
   config.reread();
   ASSERT_TRUE(wait_until([&] { return config.reloads()->failures == 1; }));
-  EXPECT_EQ(count(log_file_.text(), "server.key"), 1U);
+  EXPECT_EQ(count(log_file_.text(), "key_file: No such file"), 1U);
   EXPECT_EQ(count(log_file_.text(), "is unchanged"), 0U);
 }
 

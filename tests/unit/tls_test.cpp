@@ -724,8 +724,7 @@ TEST_F(TlsTest, AFailedReloadChangesNothing) {
   EXPECT_EQ(complaint(tls, settings()), mismatch);
   EXPECT_EQ(served_by(tls), "server");
   std::filesystem::remove(path("key"));
-  const std::string missing =
-      "key_file " + path("key") + ": " + std::generic_category().message(ENOENT);
+  const std::string missing = "key_file: " + std::generic_category().message(ENOENT);
   EXPECT_EQ(complaint(tls, settings()), missing);
   write("key", pem(renewed.key));
   EXPECT_TRUE(tls.reload(settings()));
@@ -816,13 +815,13 @@ TEST_F(TlsTest, AnUnreadableFileIsReportedWithItsSetting) {
   const std::string missing = ": " + std::generic_category().message(ENOENT);
   TlsSettings some = settings(ClientAuth::require_and_verify);
   some.cert_file = path("nowhere");
-  EXPECT_EQ(complaint(some), "cert_file " + path("nowhere") + missing);
+  EXPECT_EQ(complaint(some), "cert_file" + missing);
   some = settings(ClientAuth::require_and_verify);
   some.key_file = path("nowhere");
-  EXPECT_EQ(complaint(some), "key_file " + path("nowhere") + missing);
+  EXPECT_EQ(complaint(some), "key_file" + missing);
   some = settings(ClientAuth::require_and_verify);
   some.client_ca_file = path("nowhere");
-  EXPECT_EQ(complaint(some), "client_ca_file " + path("nowhere") + missing);
+  EXPECT_EQ(complaint(some), "client_ca_file" + missing);
 }
 
 TEST_F(TlsTest, APipeIsRefusedWithoutWaitingForAWriter) {
@@ -878,7 +877,7 @@ TEST_F(TlsTest, AKeyThatIsTooWeakForOpenSslIsRefusedWithAReason) {
 TEST_F(TlsTest, AnInvalidSettingIsReported) {
   TlsSettings some = settings();
   some.cipher_suites = {"TLS_AES_128_GCM_SHA256", "TLS_NULL"};
-  EXPECT_EQ(complaint(some), "cipher_suites: \"TLS_NULL\" is unknown");
+  EXPECT_EQ(complaint(some), "cipher_suites: entry 2 is unknown");
   some.cipher_suites = {"TLS_DH_anon_WITH_AES_128_CBC_SHA"};
   EXPECT_THAT(complaint(some), EndsWith("is unknown")) << "it has no server authentication";
   some.cipher_suites = {"TLS_AES_128_GCM_SHA256"};
@@ -888,7 +887,7 @@ TEST_F(TlsTest, AnInvalidSettingIsReported) {
   EXPECT_EQ(complaint(some), "cipher_suites: the certificate needs one with ECDSA in its name");
   some = settings();
   some.curve_preferences = {"X25519", "P-256"};
-  EXPECT_EQ(complaint(some), "curve_preferences: \"P-256\" is unknown");
+  EXPECT_EQ(complaint(some), "curve_preferences: entry 2 is unknown");
 }
 
 TEST_F(TlsTest, TheErrorQueueOfOpenSslIsUnchanged) {

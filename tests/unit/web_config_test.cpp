@@ -282,7 +282,7 @@ INSTANTIATE_TEST_SUITE_P(
         Remarkable{"basic_auth_users:\n", "basic_auth_users"},
         Remarkable{"basic_auth_users: {alice: " + cost_10 + "}", "basic_auth_users"},
         Remarkable{tls_head + "basic_auth_users:\n  bob: $2y$15$" + cost_10.substr(7) + "\n",
-                   "basic_auth_users.bob"},
+                   "basic_auth_users"},
         Remarkable{"rate_limit: {burst: 3}", "rate_limit"},
         Remarkable{"rate_limit: {interval: 0, burst: 3}", "rate_limit"},
         Remarkable{"rate_limit: {interval: 1s}", "rate_limit"},
@@ -321,43 +321,38 @@ INSTANTIATE_TEST_SUITE_P(
     ::testing::Values(
         Wrong{"hWkNKCp3fvIx3jKnsaBI\nTuEjdwNS8A2vYdFbiKqr\n", 1, ""},  // text
         Wrong{"\n- tls_server_config\n", 2, ""},                       // list
-        Wrong{"rate_limit: {}\nhttp_server_confg: {}\n", 2, "http_server_confg"},
-        Wrong{"tls_server_config:\n  cert_filse: server.crt\n", 2, "tls_server_config.cert_filse"},
+        Wrong{"rate_limit: {}\nhttp_server_confg: {}\n", 2, ""},
+        Wrong{"tls_server_config:\n  cert_filse: server.crt\n", 2, "tls_server_config"},
         Wrong{"tls_server_config: true\n", 1, "tls_server_config"},
         Wrong{"http_server_config: [http2]\n", 1, "http_server_config"},
         Wrong{"http_server_config:\n  headers: deny\n", 2, "http_server_config.headers"},
         Wrong{"basic_auth_users:\n- alice\n", 1, "basic_auth_users"},
         Wrong{"rate_limit: 1s\n", 1, "rate_limit"},
-        Wrong{"rate_limit: {}\n\nrate_limit: {}\n", 3, "rate_limit"},
-        Wrong{"rate_limit:\n  burst: 1\n  'burst': 2\n", 3, "rate_limit.burst"},
-        Wrong{"basic_auth_users:\n  a: " + cost_10 + "\n  a: " + cost_12, 3, "basic_auth_users.a"},
+        Wrong{"rate_limit: {}\n\nrate_limit: {}\n", 3, ""},
+        Wrong{"rate_limit:\n  burst: 1\n  'burst': 2\n", 3, ""},
+        Wrong{"basic_auth_users:\n  a: " + cost_10 + "\n  a: " + cost_12, 3, ""},
         Wrong{"---\nrate_limit: {}\n---\nrate_limit: {}\n", 3, ""},
         Wrong{"rate_limit: {}\n...\nbasic_auth_users: {}\n", 3, ""},
-        Wrong{"rate_limit: &here {}\n", 1, "rate_limit"}, Wrong{"&here rate_limit: {}\n", 1, ""},
-        Wrong{"rate_limit:\n  burst: *there\n", 2, "rate_limit.burst"},
-        Wrong{"rate_limit:\n  burst: &b 1\n  interval: *b\n", 2, "rate_limit.burst"},
-        Wrong{"rate_limit:\n  burst: !!int 1\n", 2, "rate_limit.burst"},
-        Wrong{"rate_limit: !!map {}\n", 1, "rate_limit"}, Wrong{"!!str rate_limit: {}\n", 1, ""},
-        Wrong{"rate_limit:\n  <<: {burst: 1}\n", 2, "rate_limit"},
+        Wrong{"rate_limit: &here {}\n", 1, ""}, Wrong{"&here rate_limit: {}\n", 1, ""},
+        Wrong{"rate_limit:\n  burst: *there\n", 2, ""},
+        Wrong{"rate_limit:\n  burst: &b 1\n  interval: *b\n", 2, ""},
+        Wrong{"rate_limit:\n  burst: !!int 1\n", 2, ""}, Wrong{"rate_limit: !!map {}\n", 1, ""},
+        Wrong{"!!str rate_limit: {}\n", 1, ""}, Wrong{"rate_limit:\n  <<: {burst: 1}\n", 2, ""},
         Wrong{"[rate_limit]: {}\n", 1, ""}, Wrong{"{a: b}: {}\n", 1, ""}, Wrong{"~: {}\n", 1, ""},
         Wrong{"rate_limit: {\n", 2, ""}, Wrong{"rate_limit:\n\tburst: 1\n", 2, ""},
         Wrong{"rate_limit: {}\n}\n", 2, ""}, Wrong{"a: \"\n", 2, ""}, Wrong{"a: 'b\nc: d\n", 3, ""},
-        Wrong{"rate_limit:\n  burst: 1\n interval: 1s\n", 3, ""}, Wrong{"a: [[[[[[[[[[", 1, "a"},
+        Wrong{"rate_limit:\n  burst: 1\n interval: 1s\n", 3, ""}, Wrong{"a: [[[[[[[[[[", 1, ""},
         Wrong{std::string(100'000, '['), 1, ""}, Wrong{std::string(100'000, '{'), 1, ""},
         Wrong{"rate_limit: {}\0basic_auth_users: {}\n"s, 1, ""},
         Wrong{"rate_limit: {}\n\x04\nbasic_auth_users: {}\n", 2, ""},
         Wrong{"rate_limit: {}\n# \x1b[0m\n", 2, ""}, Wrong{"rate_limit: {}\n# \xff\n", 2, ""},
         Wrong{"\xff\xfer\0a\0"s, 1, ""},
-        Wrong{"tls_server_config:\n  cert_file: \"a\\0b\"\n", 2, "tls_server_config.cert_file"},
+        Wrong{"tls_server_config:\n  cert_file: \"a\\0b\"\n", 2, ""},
         Wrong{"rate_limit: {}\n# \u0085basic_auth_users: {}", 2, ""},
         Wrong{"rate_limit: {}\n# \u2028basic_auth_users: {}", 2, ""},
         Wrong{"rate_limit: {}\n# \u2029basic_auth_users: {}", 2, ""},
         Wrong{"rate_limit: {}\r\n# \rbasic_auth_users: {}", 2, ""},
-        Wrong{"rate_limit: {}\nn", 2, ""}, Wrong{"\"a\\nb\": 1\n", 1, "a?b"},
-        Wrong{"x\u20ac" + std::string(98, 'k') + ": 1\n", 1,
-              "x\u20ac" + std::string(96, 'k') + "\u2026"},
-        Wrong{std::string(98, 'k') + "\u20ac: 1\n", 1, std::string(98, 'k') + "\u2026"},
-        Wrong{std::string(1000, 'k') + ": 1\n", 1, std::string(100, 'k') + "\u2026"}));
+        Wrong{"rate_limit: {}\nn", 2, ""}, Wrong{"\"a\\nb\": 1\n", 1, ""}));
 
 INSTANTIATE_TEST_SUITE_P(
     Tls, WrongFileTest,
@@ -421,11 +416,11 @@ INSTANTIATE_TEST_SUITE_P(
 INSTANTIATE_TEST_SUITE_P(
     Http, WrongFileTest,
     ::testing::Values(Wrong{"http_server_config:\n  http2: maybe\n", 2, "http_server_config.http2"},
-                      Wrong{"http_server_config:\n  http3: true\n", 2, "http_server_config.http3"},
+                      Wrong{"http_server_config:\n  http3: true\n", 2, "http_server_config"},
                       Wrong{"http_server_config:\n  headers:\n    Content-Type: foo\n", 3,
-                            "http_server_config.headers.Content-Type"},
+                            "http_server_config.headers"},
                       Wrong{"http_server_config:\n  headers:\n    x-frame-options: deny\n", 3,
-                            "http_server_config.headers.x-frame-options"},
+                            "http_server_config.headers"},
                       Wrong{"http_server_config:\n  headers:\n    X-Frame-Options: foo\n", 3,
                             "http_server_config.headers.X-Frame-Options"},
                       Wrong{"http_server_config:\n  headers:\n    X-Frame-Options: DENY\n", 3,
@@ -435,25 +430,25 @@ INSTANTIATE_TEST_SUITE_P(
                       Wrong{"http_server_config:\n  headers:\n    X-XSS-Protection: [1]\n", 3,
                             "http_server_config.headers.X-XSS-Protection"},
                       Wrong{"http_server_config:\n  headers:\n    X-XSS-Protection: \"\\x07\"\n", 3,
-                            "http_server_config.headers.X-XSS-Protection"}));
+                            ""}));
 
 INSTANTIATE_TEST_SUITE_P(
     Users, WrongFileTest,
     ::testing::Values(
-        Wrong{"basic_auth_users:\n  john: doe\n", 2, "basic_auth_users.john"},
-        Wrong{"basic_auth_users:\n  john:\n", 2, "basic_auth_users.john"},
-        Wrong{"basic_auth_users:\n  john: [" + cost_10 + "]\n", 2, "basic_auth_users.john"},
-        Wrong{"basic_auth_users:\n  'j:d': " + cost_10 + "\n", 2, "basic_auth_users.j:d"},
-        Wrong{"basic_auth_users:\n  ~: " + cost_10 + "\n", 2, "basic_auth_users"},
-        Wrong{"basic_auth_users:\n  a: " + cost_10 + "x\n", 2, "basic_auth_users.a"},
-        Wrong{"basic_auth_users:\n  a: " + cost_10.substr(0, 59) + "\n", 2, "basic_auth_users.a"},
-        Wrong{"basic_auth_users:\n  a: " + cost_10.substr(0, 59) + "-\n", 2, "basic_auth_users.a"},
-        Wrong{"basic_auth_users:\n  a: $2x" + cost_10.substr(3) + "\n", 2, "basic_auth_users.a"},
-        Wrong{"basic_auth_users:\n  a: $2y$03" + cost_10.substr(6) + "\n", 2, "basic_auth_users.a"},
-        Wrong{"basic_auth_users:\n  a: $2y$19" + cost_10.substr(6) + "\n", 2, "basic_auth_users.a"},
-        Wrong{"basic_auth_users:\n  a: $2y$32" + cost_10.substr(6) + "\n", 2, "basic_auth_users.a"},
-        Wrong{"basic_auth_users:\n  a: $2y$1x" + cost_10.substr(6) + "\n", 2, "basic_auth_users.a"},
-        Wrong{"basic_auth_users:\n  a: $6$salt$hash\n", 2, "basic_auth_users.a"}));
+        Wrong{"basic_auth_users:\n  john: doe\n", 2, "basic_auth_users"},
+        Wrong{"basic_auth_users:\n  john:\n", 2, "basic_auth_users"},
+        Wrong{"basic_auth_users:\n  john: [" + cost_10 + "]\n", 2, "basic_auth_users"},
+        Wrong{"basic_auth_users:\n  'j:d': " + cost_10 + "\n", 2, "basic_auth_users"},
+        Wrong{"basic_auth_users:\n  ~: " + cost_10 + "\n", 2, ""},
+        Wrong{"basic_auth_users:\n  a: " + cost_10 + "x\n", 2, "basic_auth_users"},
+        Wrong{"basic_auth_users:\n  a: " + cost_10.substr(0, 59) + "\n", 2, "basic_auth_users"},
+        Wrong{"basic_auth_users:\n  a: " + cost_10.substr(0, 59) + "-\n", 2, "basic_auth_users"},
+        Wrong{"basic_auth_users:\n  a: $2x" + cost_10.substr(3) + "\n", 2, "basic_auth_users"},
+        Wrong{"basic_auth_users:\n  a: $2y$03" + cost_10.substr(6) + "\n", 2, "basic_auth_users"},
+        Wrong{"basic_auth_users:\n  a: $2y$19" + cost_10.substr(6) + "\n", 2, "basic_auth_users"},
+        Wrong{"basic_auth_users:\n  a: $2y$32" + cost_10.substr(6) + "\n", 2, "basic_auth_users"},
+        Wrong{"basic_auth_users:\n  a: $2y$1x" + cost_10.substr(6) + "\n", 2, "basic_auth_users"},
+        Wrong{"basic_auth_users:\n  a: $6$salt$hash\n", 2, "basic_auth_users"}));
 
 INSTANTIATE_TEST_SUITE_P(
     RateLimit, WrongFileTest,
@@ -478,12 +473,26 @@ INSTANTIATE_TEST_SUITE_P(
                       Wrong{"rate_limit:\n  burst:\n", 2, "rate_limit.burst"},
                       Wrong{"rate_limit:\n  burst: many\n", 2, "rate_limit.burst"},
                       Wrong{"rate_limit:\n  burst: 4294967296\n", 2, "rate_limit.burst"},
-                      Wrong{"rate_limit:\n  bursts: 1\n", 2, "rate_limit.bursts"}));
+                      Wrong{"rate_limit:\n  bursts: 1\n", 2, "rate_limit"}));
 
 TEST(WebConfigTest, ErrorsContainNoSecrets) {
   EXPECT_THAT(error_of("basic_auth_users: {john: hunter2}"), Not(HasSubstr("hunter2")));
   EXPECT_THAT(error_of("tls_server_config: {key: hunter2}"), Not(HasSubstr("hunter2")));
   EXPECT_THAT(error_of("basic_auth_users: {$2y$10$hunter2: john}"), Not(HasSubstr("hunter2")));
+  for (const char* const text :
+       {"basic_auth_users: {a:hunter2}", "basic_auth_users: {hunter2}", "hunter2: a",
+        "a: {hunter2: 1, hunter2: 2}", "tls_server_config: {key:hunter2}",
+        "http_server_config: {headers: {hunter2: a}}",
+        "tls_server_config:\n  key_file: |\n    -----BEGIN PRIVATE KEY-----\n    hunter2\n"}) {
+    EXPECT_THAT(error_of(text), ::testing::AllOf(StartsWith(file), Not(HasSubstr("hunter2"))));
+  }
+}
+
+TEST(WebConfigTest, AnErrorSaysWhatBelongsInThePlace) {
+  EXPECT_EQ(error_of("rate_limit:\n  bursts: 1"),
+            file + ":2: rate_limit: this key must be one of interval, burst");
+  EXPECT_THAT(error_of("tls_server_config: {key_file: '-----BEGIN PRIVATE KEY----- a'}"),
+              HasSubstr(":1: tls_server_config.key_file: must be a path"));
 }
 
 // ---- Files -------------------------------------------------------------------------------------
