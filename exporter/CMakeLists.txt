@@ -79,6 +79,7 @@ add_library(config STATIC
   config/mount.cpp
   config/next_start.cpp
   config/parser.cpp
+  config/secrets.cpp
   config/service.cpp
   config/start_time.cpp
   config/this_machine.cpp

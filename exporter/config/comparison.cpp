@@ -9,6 +9,7 @@
 
 #include "config/cmap_keys.h"
 #include "config/defaults.h"
+#include "config/secrets.h"
 #include "model/qnetd_host.h"
 
 namespace corosync_exporter::config {
@@ -65,9 +66,12 @@ class Comparison {
 
  private:
   void add(std::string setting, Value now, Value then, bool needs_restart) {
-    if (is_secret(setting)) {
-      now = now ? Value{"hidden"} : now;
-      then = then ? Value{"another hidden value"} : then;
+    const bool hides_now = now && is_concealed(*now);
+    if (hides_now) {
+      now = "hidden";
+    }
+    if (then && is_concealed(*then)) {
+      then = hides_now ? "another hidden value" : "hidden";
     }
     changes_.push_back({.setting = std::move(setting),
                         .in_force = std::move(now),
@@ -87,7 +91,8 @@ class Comparison {
     for (const std::string& key : keys) {
       if (!key.starts_with("runtime.") && !key.starts_with("nodelist.node.") &&
           !has_same_effect(now_, next, key)) {
-        add(key, shown(now_.keys, key), shown(next, key), needs_restart(now_, next, key));
+        add(public_name(key), shown(now_.keys, key), shown(next, key),
+            needs_restart(now_, next, key));
       }
     }
   }
@@ -153,9 +158,7 @@ class Comparison {
     for (const std::string& field : fields) {
       const Value before = value_of(now, field, now_.dialect);
       const Value after = value_of(then, field, now_.dialect);
-      if (before != after && is_secret(field)) {
-        add(field, before, after, false);
-      } else if (before != after) {
+      if (before != after) {
         add(setting(field), before, after,
             field == "nodeid" || (field.ends_with("_addr") && !is_knet));
       }

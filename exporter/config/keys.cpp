@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <set>
-#include <utility>
 
 #include "base/parse_number.h"
 #include "config/cmap_keys.h"
@@ -24,16 +23,6 @@ std::optional<std::string> text_in(const Keys& keys, std::string_view key) {
 
 std::optional<std::uint64_t> number_in(const Keys& keys, std::string_view key) {
   return parse_number<std::uint64_t>(text_in(keys, key).value_or(""));
-}
-
-// The commands of a quorum device's heuristics may contain passwords.
-bool is_secret(std::string_view key) {
-  const auto has = [&](std::string_view word) { return key.find(word) != std::string_view::npos; };
-  return key.ends_with("key") || has("secret") || has("passw") || has(".exec_");
-}
-
-std::string concealed(std::string_view key, std::string value) {
-  return is_secret(key) ? std::to_string(std::hash<std::string>{}(value)) : std::move(value);
 }
 
 std::string node_prefix(std::size_t position) { return fmt::format("nodelist.node.{}.", position); }

@@ -23,10 +23,6 @@ inline constexpr int most_links = 8;
 [[nodiscard]] std::optional<std::string> text_in(const Keys& keys, std::string_view key);
 [[nodiscard]] std::optional<std::uint64_t> number_in(const Keys& keys, std::string_view key);
 
-// The value to store: for a key that may hold a secret, only a digest.
-[[nodiscard]] std::string concealed(std::string_view key, std::string value);
-[[nodiscard]] bool is_secret(std::string_view key);
-
 // "nodelist.node.2."
 [[nodiscard]] std::string node_prefix(std::size_t position);
 // "totem.interface.1."

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/parse_number.h"
+#include "config/cmap_keys.h"
 #include "config/keys.h"
 
 namespace corosync_exporter::config {
@@ -91,6 +92,18 @@ constexpr auto totem_settings = std::to_array<TotemSetting>({
     {of_totem, "cluster_uuid", at_start},
 });
 
+// Beside compared_quorum_keys and compared_node_fields.
+constexpr auto other_known_keys = std::to_array<std::string_view>({
+    "nodelist.local_node_pos",
+    "quorum.votes",
+    "quorum.leaving_timeout",
+    "quorum.device.net.connect_timeout",
+    "quorum.device.net.force_ip_version",
+    "quorum.device.heuristics.interval",
+    "quorum.device.heuristics.timeout",
+    "quorum.device.heuristics.sync_timeout",
+});
+
 std::vector<std::string> sorted_totem_keys() {
   std::vector<std::string> keys;
   for (const TotemSetting& setting : totem_settings) {
@@ -122,6 +135,14 @@ bool is_of_a_member(std::string_view key) {
 const std::vector<std::string>& totem_keys() {
   static const std::vector<std::string> keys = sorted_totem_keys();
   return keys;
+}
+
+bool is_known(std::string_view key) {
+  if (const auto node = parse_nodelist_key(key)) {
+    return std::ranges::count(compared_node_fields, node->field) > 0;
+  }
+  return is_known_in_totem(key) || std::ranges::count(compared_quorum_keys, key) > 0 ||
+         std::ranges::count(other_known_keys, key) > 0;
 }
 
 bool is_known_in_totem(std::string_view key) {

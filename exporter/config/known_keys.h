@@ -19,6 +19,9 @@ namespace corosync_exporter::config {
 // The keys of totem's table, each link's included, and those below runtime.config that have their
 // values in force. Without the numbered keys below member_prefix.
 [[nodiscard]] const std::vector<std::string>& totem_keys();
+// Whether corosync or corosync-qdevice reads the key. The commands of the heuristics, whose names
+// the user chooses, do not count.
+[[nodiscard]] bool is_known(std::string_view key);
 // Whether the key is among totem_keys, or is the address of a `member`.
 [[nodiscard]] bool is_known_in_totem(std::string_view key);
 // Whether a reload applies the setting of totem or of a link with this name, such as "token".

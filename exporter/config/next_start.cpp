@@ -9,6 +9,7 @@
 #include "base/utf8.h"
 #include "config/defaults.h"
 #include "config/key_values.h"
+#include "config/secrets.h"
 #include "config/validation.h"
 #include "model/node_list.h"
 
@@ -42,12 +43,13 @@ void list_lines_in_doubt(const InForce& in_force, const File& file, model::NextS
     if (!value || std::ranges::count(next.changes, key, &model::SettingChange::setting) > 0) {
       continue;
     }
-    const std::string line = valid_utf8(is_secret(key) ? key : key + ": " + *value);
+    const std::string line =
+        valid_utf8(is_concealed(*value) ? public_name(key) : key + ": " + *value);
     const bool may_be_removed =
         !next.not_compared.empty() && in_force.keys.contains(key) && !in_force.loaded.contains(key);
     if (file.origin == Origin::unknown && (in_force.unproven.contains(key) || may_be_removed)) {
       next.unproven_lines.push_back(line);
-    } else if (!is_secret(key)) {
+    } else if (!is_concealed(*value)) {
       next.proven_lines.push_back(line);
     }
   }

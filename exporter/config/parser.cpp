@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "base/utf8.h"
+#include "config/secrets.h"
 
 namespace corosync_exporter::config {
 namespace {

@@ -14,6 +14,7 @@
 #include "config/defaults.h"
 #include "config/key_values.h"
 #include "config/known_keys.h"
+#include "config/secrets.h"
 #include "config/this_machine.h"
 #include "model/node_list.h"
 #include "watch/corosync2_keys.h"

@@ -85,7 +85,8 @@ class KnownKeysTest(case.ClusterCase):
         file = self.lab.etc(1) / 'corosync.conf'
         file.write_text(self.lab.conf(totem={'novel': 'new'}))
         exporter = self.start_connected_exporter(1, health.OFTEN)
-        wait_until(lambda: 'totem.novel from "old" to "new"' in finding(), case.READ_SECONDS, 'the edit is found')
+        wait_until(lambda: 'totem.novel from "hidden" to "another hidden value"' in finding(), case.READ_SECONDS,
+                   'the edit is found')
         file.write_text(self.lab.conf(totem={'novel': 'old'}))
         wait_until(lambda: not finding(), case.READ_SECONDS, 'the file is what is in force')
         self.assertEqual(exporter.page().value('corosync_config_checksum'), checksum)

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "config/known_keys.h"
+#include "config/secrets.h"
 #include "print_model.h"
 #include "story.h"
 #include "watch_test.h"
@@ -256,20 +257,21 @@ class UnknownLineTest : public ConfigurationReaderTest {
 
   const config::Keys without{{"totem.version", "2"}};
   const config::Keys with{{"totem.version", "2"}, {"totem.novel", "7"}};
+  const std::string stored = config::concealed("totem.novel", "7");
 };
 
 TEST_F(UnknownLineTest, IsInForceEvenIfTheFileComesAfterTheFirstReading) {
   reload(with);
   const auto checksum = settings_of(reader_).checksum;
   ASSERT_NE(checksum, std::nullopt);
-  EXPECT_EQ(in_force_with(with), "7");
+  EXPECT_EQ(in_force_with(with), stored);
   EXPECT_EQ(reader_.settings().checksum, checksum);
 }
 
 TEST_F(UnknownLineTest, IsInForceIfItReturnsToTheFileWithoutAReload) {
   fake_corosync::change([](Cluster& cluster) { cluster.cmap["totem.novel"] = "7"; });
   EXPECT_EQ(in_force_with(without), std::nullopt);
-  EXPECT_EQ(in_force_with(with), "7");
+  EXPECT_EQ(in_force_with(with), stored);
 }
 
 TEST_F(UnknownLineTest, IsNotKnownToBeInForceAfterAReloadThatAddsIt) {
@@ -277,7 +279,7 @@ TEST_F(UnknownLineTest, IsNotKnownToBeInForceAfterAReloadThatAddsIt) {
   EXPECT_EQ(in_force_with(without), std::nullopt);
   reload(with);
   EXPECT_EQ(in_force_with(with), std::nullopt);
-  EXPECT_EQ(config::text_in(reader_.in_force()->loaded, "totem.novel"), "7");
+  EXPECT_EQ(config::text_in(reader_.in_force()->loaded, "totem.novel"), stored);
 }
 
 TEST_F(ConfigurationReaderTest, AQuorumDeviceExistsAsLongAsItHasAModel) {

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "config/configuration_checksum.h"
+#include "config/secrets.h"
 #include "config/this_machine.h"
 
 namespace corosync_exporter::config {
@@ -74,7 +75,7 @@ std::string changes(const InForce& now, const Keys& next, const Nodes& nodes = {
 
 TEST(ComparisonTest, EachSettingCountsUnlessItIsKnownToBeHarmless) {
   EXPECT_EQ(changes(started(), {{"totem.token", "5000"}, {"totem.novel", "1"}}),
-            "totem.novel: - > 1;totem.token: 3000 > 5000;");
+            "totem.novel: - > hidden;totem.token: 3000 > 5000;");
   EXPECT_EQ(changes(started(), {{"totem.transport", "knet"},
                                 {"totem.cluster_uuid", "a"},
                                 {"totem.interface.0.mcastport", "5405"},
@@ -158,6 +159,30 @@ TEST(ComparisonTest, CorosyncWritesTheNetworkOfAnyLinkItself) {
 TEST(ComparisonTest, ShowsNoSecret) {
   EXPECT_EQ(changes(started({{"totem.key", "old"}}), {{"totem.key", "new"}}),
             "totem.key: hidden > another hidden value;");
+  for (const std::string key :
+       {"totem.key_old", "totem.Key", "totem.Password", "totem.interface.novel", "quorum.novel",
+        "nodelist.novel", "quorum.device.heuristics.exec_a",
+        "quorum.device.heuristics.exec-ping"}) {
+    EXPECT_EQ(changes(started({{key, "old"}}), {}), key + ": hidden > -;");
+    EXPECT_EQ(changes(started({{key, "old"}}), {{key, "old"}}), "") << key;
+    EXPECT_EQ(checksum_of(with({{key, "old"}}), Dialect::v3), checksum_of(with({}), Dialect::v3));
+  }
+  EXPECT_EQ(changes(started(), {{"nodelist.node.1.ipmi", "new"}}), "ipmi of beta: - > hidden;");
+  EXPECT_EQ(changes(started(), {{"quorum.device.heuristics.sk_live_1", "@host/ping"}}),
+            "an unknown line of quorum.device.heuristics: - > hidden;");
+}
+
+TEST(ComparisonTest, ShowsTheValuesThatCorosyncKnows) {
+  EXPECT_EQ(changes(started(), {{"quorum.device.heuristics.interval", "5"},
+                                {"nodelist.node.1.name", "secret-key"}}),
+            "quorum.device.heuristics.interval: - > 5;name of beta: - > secret-key;");
+}
+
+TEST(ComparisonTest, ShowsTheKeyfileOnlyAsAnAbsolutePath) {
+  for (const std::string& pasted : {std::string{"hunter"}, "/" + std::string(127, 'k')}) {
+    EXPECT_EQ(changes(started({{"totem.keyfile", "/etc/key"}}), {{"totem.keyfile", pasted}}),
+              "totem.keyfile: /etc/key > hidden;");
+  }
 }
 
 TEST(ComparisonTest, AddressesCountAndNotTheirSpelling) {

@@ -79,7 +79,7 @@ TEST_F(NextStartTest, TheTextOfTheStartIsComparedAfterAReload) {
   const File same = file(text("novel: 1"), Origin::same_text);
   EXPECT_EQ(found(same), "");
   reload(text());
-  EXPECT_EQ(found(same), R"(totem.novel from unset to "1")");
+  EXPECT_EQ(found(same), R"(totem.novel from unset to "hidden")");
 }
 
 TEST_F(NextStartTest, ACipherThatCorosyncHasLoadedIsNoError) {
