@@ -106,6 +106,16 @@ class ScriptTest(MaintenanceCase):
         self.assertRegex(self.wait_for_script(1, ['--strict', '--local'], 3), f'(?s)authkey.*{WAY_OUT}')
         self.wait_for_script(2, ['--strict', '--local'], 0)
 
+    def test_it_names_a_faulty_file_of_uidgid_d_by_its_own_path(self):
+        self.start_exporters()
+        file = self.lab.etc(1) / 'uidgid.d' / 'tools'
+        self.addCleanup(file.unlink)
+        file.write_text('uidgid {\n    user: root\n}\n')
+        self.assertIn('says: parser error: /etc/corosync/uidgid.d/tools:2: ',
+                      self.wait_for_script(1, ['--strict', '--local'], 3))
+        file.write_text('uidgid {\n    uid: root\n}\n')
+        self.wait_for_script(1, ['--strict', '--local'], 0)
+
 
 class NumbersTest(MaintenanceCase):
     CONF = {'names': {1: '0', 2: '1', 3: '2'}}
