@@ -116,6 +116,23 @@ class ScriptTest(MaintenanceCase):
         file.write_text('uidgid {\n    uid: root\n}\n')
         self.wait_for_script(1, ['--strict', '--local'], 0)
 
+    def test_it_repeats_no_secret_that_corosync_quotes(self):
+        """What the exporter says about the file has its own tests."""
+        self.start_exporters()
+        conf = self.lab.etc(1) / 'corosync.conf'
+        self.addCleanup(conf.write_text, self.lab.conf())
+        wrapped = {'heuristics': {'exec_ping': '/usr/bin/curl\n--oauth2-bearer SECRET https://example.com'}}
+        for changes, words in (
+                ({'device': wrapped}, r"corosync.conf:\d+: Can't store"),
+                ({'totem': {'keyfile': 'SECRET'}}, 'Could not open the keyfile: No such file'),
+                ({'totem': {'keyfile': '/SECRET+' * 22}}, 'Could not open the keyfile: No such file'),
+                ({'totem': {'keyfile': '/etc/corosync/lost'}}, 'Could not open /etc/corosync/lost: No such file')):
+            with self.subTest(changes):
+                conf.write_text(self.lab.conf(**changes))
+                said = self.wait_for_script(1, ['--strict', '--local'], 3)
+                self.assertRegex(said, f'corosync -t says: .*{words}')
+                self.assertNotRegex(said, 'corosync -t says: .*SECRET')
+
 
 class NumbersTest(MaintenanceCase):
     CONF = {'names': {1: '0', 2: '1', 3: '2'}}
