@@ -18,6 +18,9 @@ YES = 'may stop: 2 of 3 votes would remain, 2 needed'
 OTHER = 'sees another membership than the first exporter, or other nodes by that name'
 WAY_OUT = 'What to do about each note: see "Notes" in /usr/share/doc/prometheus-corosync-exporter/docs/may-stop.md\n'
 ODD_NAME = 'a"b\\c&d=e'
+READABLE = 'Ûś节点—😀'  # in UTF-8, each has a byte that is a C1 control on its own
+CONTROLS = f'a\x1b[2J\r\t\x01\x7f\x9b\u202e{READABLE}'
+SPELLED = rf'a\x1b[2J\x0d\x09\x01\x7f\xc2\x9b\xe2\x80\xae{READABLE}'
 
 
 class ScriptTest(MaintenanceCase):
@@ -132,6 +135,27 @@ class ScriptTest(MaintenanceCase):
                 said = self.wait_for_script(1, ['--strict', '--local'], 3)
                 self.assertRegex(said, f'corosync -t says: .*{words}')
                 self.assertNotRegex(said, 'corosync -t says: .*SECRET')
+
+    def test_no_control_character_reaches_the_terminal(self):
+        self.start_exporters()
+        conf = self.lab.etc(1) / 'corosync.conf'
+        self.addCleanup(conf.write_text, self.lab.conf())
+        conf.write_text(self.lab.conf(totem={'join': CONTROLS}))
+        old = self.home / 'corosync-exporter'  # as a version that prints names as they are
+        old.write_text(f'#!/bin/sh\necho "this node: may stop; note: {CONTROLS}"\n')
+        old.chmod(0o755)
+        for locale in ('C', 'C.UTF-8'):
+            prefix = ('env', f'LC_ALL={locale}', f'PATH={self.home}:{os.environ["PATH"]}')
+            for arguments, words in (
+                    (['--strict', '--local'], [f'but "{SPELLED}" was given', f'may stop; note: {SPELLED}\n']),
+                    (['é\x7f\x9b'], ['no member has the name or id é']),  # JSON escapes neither of these
+                    (['1', f'{url_of(2)}/\n{CONTROLS}'], [rf'/\x0a{SPELLED}: does not answer']),
+                    ([f'--{CONTROLS}\udc9b\udce0\udc80\udc9b'], [rf'option --{SPELLED}\x9b\xe0\x80\x9b;'])):
+                with self.subTest(locale=locale, arguments=arguments):
+                    said = self.wait_for_script(1, arguments, 3, prefix)
+                    self.assertNotRegex(said, '[\0-\t\v-\x1f\x7f-\x9f\u202e]')
+                    for each in words:
+                        self.assertIn(each, said)
 
 
 class NumbersTest(MaintenanceCase):
