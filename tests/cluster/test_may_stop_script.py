@@ -11,12 +11,18 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 import case
 import certificates
 import exporter
+import fake_sbd
+import lab
 import namespaces
-from maintenance import PORT, MaintenanceCase, address_of, url_of
+import qdevice
+from maintenance import PORT, SCRIPT, MaintenanceCase, address_of, url_of
+from waiting import run
 
 YES = 'may stop: 2 of 3 votes would remain, 2 needed'
 OTHER = 'sees another membership than the first exporter, or other nodes by that name'
 WAY_OUT = 'What to do about each note: see "Notes" in /usr/share/doc/prometheus-corosync-exporter/docs/may-stop.md\n'
+RESETS = 'sbd: must not stop: two_node is set, and sbd watches no disk here'
+NOBODY = ('setpriv', '--reuid=65534', '--regid=65534', '--clear-groups')
 ODD_NAME = 'a"b\\c&d=e'
 READABLE = 'Ûś节点—😀'  # in UTF-8, each has a byte that is a C1 control on its own
 CONTROLS = f'a\x1b[2J\r\t\x01\x7f\x9b\u202e{READABLE}'
@@ -157,6 +163,11 @@ class ScriptTest(MaintenanceCase):
                     for each in words:
                         self.assertIn(each, said)
 
+    def test_three_nodes_with_diskless_sbd_may_stop(self):
+        self.start_exporters()
+        with fake_sbd.running(self.lab.command(1), *fake_sbd.DISKLESS):
+            self.wait_for_script(1, ['--strict', '--local'], 0)
+
 
 class NumbersTest(MaintenanceCase):
     CONF = {'names': {1: '0', 2: '1', 3: '2'}}
@@ -204,7 +215,7 @@ class ServiceFlagsTest(MaintenanceCase):
                          ''.join(f'https://node{node}:9999: {YES}\n' for node in (3, 1, 2)))
 
 
-class SecuredScriptTest(MaintenanceCase):
+class PairTest(MaintenanceCase):
     NODES = 2
     CONF = {'quorum': {'two_node': 1}}
 
@@ -233,6 +244,50 @@ class SecuredScriptTest(MaintenanceCase):
         self.assertIn('certificate', self.wait_for_script(
             1, ['--curl-config', login, 'node1', f'https://{address_of(2)}:{PORT}'], 3))
 
+    def test_with_diskless_sbd_neither_may_stop(self):
+        self.start_exporters()
+        self.wait_for_script(1, ['--strict', '--local'], 0)
+        with fake_sbd.running(self.lab.command(1), *fake_sbd.DISKLESS):
+            for arguments in (['--local'], ['--strict', '--local'], ['node1'], ['node2']):
+                self.assertIn(RESETS, self.wait_for_script(1, arguments, 1))
+            unprivileged = run(self.lab.command(1, *NOBODY, shutil.copy(SCRIPT, self.work), '--local'))
+            self.assertEqual((unprivileged.returncode, RESETS in unprivileged.stdout), (1, True), unprivileged)
+            with fake_sbd.running(self.lab.command(1), fake_sbd.DISK):
+                self.wait_for_script(1, ['--strict', '--local'], 0)
+
+    def test_only_the_sbd_of_this_node_counts(self):
+        """The nodes see each other's processes, as a host sees those of its containers."""
+        self.start_exporters()
+        with fake_sbd.running(self.lab.command(1), *fake_sbd.DISKLESS):
+            self.wait_for_script(2, ['--strict', '--local'], 0)
+            self.wait_for_script(1, [f'--exporter={url_of(2)}', 'node2'], 0)  # it may be of another cluster
+            with (fake_sbd.running(self.lab.command(2), fake_sbd.DISK),
+                  fake_sbd.running(self.lab.command(1, *NOBODY), fake_sbd.DISK)):
+                self.assertIn(RESETS, self.wait_for_script(1, ['--local'], 1))
+
+    def test_sbd_heeds_two_node_beside_a_tie_breaker(self):
+        self.addCleanup(self.lab.restart, self.lab.conf())  # a reload would keep the tie breaker
+        self.lab.restart(self.lab.conf(quorum={'two_node': 1, 'auto_tie_breaker': 1}))
+        self.start_exporters()
+        with fake_sbd.running(self.lab.command(2), *fake_sbd.DISKLESS):
+            self.assertRegex(self.wait_for_script(2, ['--local'], 1), f'(?s)with the tie breaker.*{RESETS}')
+            self.lab.reload(self.lab.conf(quorum={'two_node': 0, 'auto_tie_breaker': 1}))
+            self.wait_for_script(2, ['--local'], 0)
+
+
+class PairWithDeviceTest(MaintenanceCase):
+    NODES = 2
+    CONF = {'device': qdevice.CONF}
+
+    def test_with_diskless_sbd_one_may_stop(self):
+        device = qdevice.Qdevice(self.lab, self.work)
+        self.addCleanup(device.stop)
+        device.start_arbiter()
+        device.start_voting(lab.SETTLE_SECONDS)
+        self.start_exporters()
+        with fake_sbd.running(self.lab.command(1), *fake_sbd.DISKLESS):
+            self.assertIn('relies on qnetd', self.wait_for_script(1, ['--strict', '--local'], 0))
+
 
 if __name__ == '__main__':
-    case.main('curl', 'openssl', https=True)
+    case.main('curl', 'openssl', *qdevice.TOOLS, https=True)
