@@ -13,9 +13,16 @@ using namespace model;
 namespace {
 
 // Takes the next line from `rest`. If damage has hit a newline, the next line's beginning ends it.
+// One pass looks for both, because a file may have none of either.
 std::string_view take_line(std::string_view& rest) {
-  std::string_view line = rest.substr(0, rest.find(line_beginning, 1));
-  line = line.substr(0, line.find('\n'));
+  const auto is_end = [&](std::size_t at) {
+    return rest[at] == '\n' || (at > 0 && rest.substr(at).starts_with(line_beginning));
+  };
+  std::size_t end = 0;
+  while (end < rest.size() && !is_end(end)) {
+    ++end;
+  }
+  const std::string_view line = rest.substr(0, end);
   rest.remove_prefix(line.size());
   if (rest.starts_with('\n')) {
     rest.remove_prefix(1);
