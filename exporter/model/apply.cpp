@@ -175,7 +175,9 @@ class Transition {
       if (const auto& running = present.running) {
         rules = {.token_timeout = running->token_timeout.value_or(std::chrono::milliseconds{}),
                  .fail_recv_const = running->fail_recv_const,
-                 .has_two_nodes = running->nodes.size() == 2};
+                 .has_two_nodes = running->nodes.size() == 2,
+                 .has_token_apart = state_.info && has_token_apart(state_.info->transport),
+                 .merge_timeout = running->merge_timeout.value_or(std::chrono::milliseconds{})};
       }
       present.settlement.see_activity(event.activity, rules, now_);
     }
@@ -485,15 +487,31 @@ class Transition {
   // Removes nodes that are neither configured nor members. Does nothing without a node list,
   // because it is then unknown which nodes belong to the cluster, and without a membership, because
   // the members are unknown.
-  void forget_former(std::map<NodeId, Node>& nodes) const {
+  void forget_former(std::map<NodeId, Node>& nodes) {
     const auto& membership = state_.present->membership;
-    if (!membership || listed_count(nodes) == 0) {
+    if (!membership) {
       return;
     }
     const auto& members = membership->members;
-    std::erase_if(nodes, [&](const auto& entry) {
-      return !entry.second.configured && std::ranges::find(members, entry.first) == members.end();
-    });
+    if (listed_count(nodes) > 0) {
+      std::erase_if(nodes, [&](const auto& entry) {
+        return !entry.second.configured && std::ranges::find(members, entry.first) == members.end();
+      });
+      return;
+    }
+    // Nothing tells the ids that an older corosync makes from host names. But while there is a
+    // member for each entry, no other node is in the list. Votequorum goes on naming it.
+    Present& present = *state_.present;
+    const std::size_t entries = present.running ? present.running->nodes.size() : 0;
+    if (entries > 0 && members.size() >= entries) {
+      for (const auto& [id, node] : nodes) {
+        present.deleted.insert(id);
+      }
+    }
+    for (const NodeId id : members) {
+      present.deleted.erase(id);
+    }
+    std::erase_if(nodes, [&](const auto& entry) { return present.deleted.contains(entry.first); });
   }
 
   void count(const std::vector<NodeId>& joined, const std::vector<NodeId>& left) {

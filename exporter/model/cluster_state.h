@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -53,6 +54,7 @@ struct Present {
   std::optional<SteadyTime> overdue_told{};  // the beginning of a change that was told as overdue
   bool stuck_told = false;                   // of the current sync
   std::vector<NodeId> voters{};
+  std::set<NodeId> deleted{};  // voters that a node list without known ids no longer has
   std::map<NodeId, std::string> device_infos{};  // texts that quorum devices publish
   Shared<Votes> votes{};
   bool wait_for_all_status = false;

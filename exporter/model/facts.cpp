@@ -50,15 +50,20 @@ std::optional<RingActivity> activity_of(const Totem& totem) {
     return counts.contains(kind) ? counts.at(kind) : 0;
   };
   const std::uint64_t ended = rings->second + count(totem.token_losses, TotemPhase::recovery);
-  return RingActivity{.tokens = tokens->second,
-                      .joins = joins->second,
-                      .rings = rings->second,
-                      .network_fault = totem.network_fault == true,
-                      .lag = totem.lag,
-                      .open_recoveries = static_cast<std::int64_t>(
-                          count(totem.entered, TotemPhase::recovery) - ended),
-                      .merge_detects_sent = count(totem.transmitted, TotemMessage::merge_detect),
-                      .merge_detects_received = count(totem.received, TotemMessage::merge_detect)};
+  return RingActivity{
+      .tokens = tokens->second,
+      .joins = joins->second,
+      .rings = rings->second,
+      .network_fault = totem.network_fault == true,
+      .lag = totem.lag,
+      .open_recoveries =
+          static_cast<std::int64_t>(count(totem.entered, TotemPhase::recovery) - ended),
+      .merge_detects_sent = count(totem.transmitted, TotemMessage::merge_detect),
+      .merge_detects_received = count(totem.received, TotemMessage::merge_detect),
+      .messages_received = totem.received.contains(TotemMessage::multicast)
+                               ? std::optional{totem.received.at(TotemMessage::multicast)}
+                               : std::nullopt,
+      .retransmits = totem.retransmits.value_or(0)};
 }
 
 }  // namespace corosync_exporter::model

@@ -221,6 +221,9 @@ struct RingActivity {
   // The leader of an idle ring announces it to all nodes, but not during a recovery.
   std::uint64_t merge_detects_sent = 0;
   std::uint64_t merge_detects_received = 0;
+  // Empty if they were not read. Each node also receives what it sends, and sends again.
+  std::optional<std::uint64_t> messages_received{};
+  std::uint64_t retransmits = 0;
   bool operator==(const RingActivity&) const = default;
 };
 struct SchedulingPause {  // corosync did not run for about half of the token timeout, or longer

@@ -426,11 +426,14 @@ Concerns concerns_about(const View& view, const std::vector<std::string>& names,
   concerns.reload_failed = running != nullptr && running->last_reload_succeeded == false;
   concerns.refusal = view.refusal_at_start();
   concerns.listed_twice = listed_twice(view);
+  const auto self = view.local_node();
+  if (self && view.has_many_retransmits()) {
+    concerns.retransmits = label_of(view, *self);
+  }
   const auto stopping = members_named(view, names);
   if (!stopping) {
     return concerns;
   }
-  const auto self = view.local_node();
   if (self && std::ranges::count(*stopping, *self) != 0) {
     concerns.next_start =
         view.next_start() != nullptr ? view.state().present->next_start : std::nullopt;

@@ -130,6 +130,8 @@ struct Concerns {
   std::vector<std::string> on_last_link{};   // names of other members with one link left of several
   bool has_faulty_ring = false;              // of corosync 2
   bool are_links_unknown = false;            // although there are several
+  // A member may get no messages, and then no new membership forms. Only the sender sees that.
+  std::optional<std::string> retransmits{};  // the name of this node, even if it stops
   // After the next change of the membership, its peers on all nodes would wait for it.
   std::optional<std::string> has_stuck_client{};  // the name of this node, unless it stops
   // Corosync stores the id of each new ring, and exits if it cannot (corosync_ring_id_store).

@@ -26,6 +26,9 @@ struct SettingChange {
   std::optional<std::string> in_force{};
   std::optional<std::string> next{};
   bool needs_restart = false;  // of the whole cluster; otherwise a reload may apply it
+  // For programs: "totem.token", or "nodelist.node.name" for any node. A node that is removed loses
+  // its "nodelist.node.nodeid".
+  std::string key{};
   bool operator==(const SettingChange&) const = default;
 };
 
@@ -33,6 +36,8 @@ struct SettingChange {
 inline constexpr const char* file_is_missing = "the exporter sees no such file";
 inline constexpr const char* file_was_replaced =
     "it was replaced, and the exporter's container still has the old one";
+inline constexpr const char* hosts_were_replaced =
+    "/etc/hosts was replaced, and the exporter's container still has the old one";
 inline constexpr const char* file_must_be_named = "; set --corosync.config-file";
 
 struct NextStart {

@@ -83,7 +83,8 @@ struct RunningConfiguration {
   std::optional<std::chrono::milliseconds> consensus_timeout{};
   std::optional<bool> last_reload_succeeded{};
   bool may_reload_have_failed = false;  // before 3.1, after several that the exporter has not seen
-  std::optional<std::uint64_t> fail_recv_const{};  // in force
+  std::optional<std::uint64_t> fail_recv_const{};            // in force
+  std::optional<std::chrono::milliseconds> merge_timeout{};  // the same
   bool operator==(const RunningConfiguration&) const = default;
 };
 

@@ -5,6 +5,18 @@
 #include <utility>
 
 namespace corosync_exporter::model {
+namespace {
+
+// An idle ring has only the merge detects of its leader. A node that gets no messages of others
+// still receives its own, once for each time that it sends them again.
+bool has_received(const RingActivity& before, const RingActivity& after) {
+  return !before.messages_received || !after.messages_received ||
+         after.merge_detects_received > before.merge_detects_received ||
+         *after.messages_received - *before.messages_received >
+             2 * (after.retransmits - before.retransmits);
+}
+
+}  // namespace
 
 void Settlement::see_ring(RingId ring, SteadyTime now) {
   formed_ = std::max(formed_, ring.sequence);
@@ -17,6 +29,7 @@ void Settlement::see_verdict(RingId ring, SteadyTime now) {
     syncing_since_.reset();
     decided_at_ = now;
     last_token_ = now;
+    last_message_ = now;
     prove(now);
   }
   look_for_sync(now);
@@ -46,14 +59,19 @@ void Settlement::see_activity(const RingActivity& activity, const RingRules& rul
   if (activity.tokens > before->tokens) {
     last_token_ = now;
   }
+  if (!rules.has_token_apart || has_received(*before, activity)) {
+    last_message_ = now;
+  }
   if (!decided_ || decided_at_ > now - activity.lag || syncing_since_) {
     return;  // there is no verdict, or the counters are older than it
   }
   // An idle ring holds the token for a fifth of the timeout, which may be more than a poll.
   const bool has_tokens = now - last_token_ <= rules.token_timeout / 2 + activity.lag;
+  const bool has_messages =
+      now - last_message_ <= rules.token_timeout + rules.merge_timeout + activity.lag;
   if (is_forming_) {
     disprove(now);
-  } else if (!has_tokens || activity.network_fault || may_recover_since_) {
+  } else if (!has_tokens || !has_messages || activity.network_fault || may_recover_since_) {
     proven_.reset();
   } else if (is_newest_ring_read_ && (proven_ || last_token_ == now)) {
     prove(now);

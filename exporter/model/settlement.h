@@ -9,6 +9,9 @@
 //   and after corosync has announced the verdict of totem's newest ring. Tokens go round during
 //   totem's recovery, too. So they prove nothing while one may be going on.
 //
+// With udp and udpu, a switch or a firewall may drop every message while the token passes. There,
+// tokens count only while something else arrives, too.
+//
 // It is unsettled from the first sign of a change until the next proof. Otherwise it is unknown.
 // A token passes each member, so a settled membership has no dead one. A node that is alone gets
 // its own token. Without a quorum provider there is no verdict, and nothing is ever known.
@@ -23,6 +26,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string_view>
 
 #include "base/time.h"
 #include "model/facts.h"
@@ -48,12 +52,19 @@ inline constexpr std::chrono::seconds slow_sync_from{2};
   return !has_formed && (was_forming || has_joined);
 }
 
+// Whether the token takes another way than the messages: by unicast, or from another port.
+[[nodiscard]] constexpr bool has_token_apart(std::string_view transport) {
+  return transport.starts_with("udp");
+}
+
 // What the configuration says about the ring.
 struct RingRules {
   Duration token_timeout{};  // zero if it is unknown
   // After so many tokens without progress, totem gives a recovery up.
   std::optional<std::uint64_t> fail_recv_const{};
   bool has_two_nodes = false;
+  bool has_token_apart = false;
+  Duration merge_timeout{};  // the pause between the merge detects of an idle ring
 };
 
 class Settlement {
@@ -93,6 +104,7 @@ class Settlement {
 
   std::optional<RingActivity> activity_{};  // of the last reading
   SteadyTime last_token_{};                 // when tokens were last seen to arrive
+  SteadyTime last_message_{};               // the same for anything else
   bool is_forming_ = false;                 // see is_forming
   bool is_newest_ring_read_ = false;        // since the number of rings last changed
   // The count of tokens since which totem may be in a recovery. Empty if it is in none.

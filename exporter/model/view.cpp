@@ -214,6 +214,10 @@ const Totem* View::totem() const {
   return known_.configuration && state_.present->totem ? &*state_.present->totem : nullptr;
 }
 
+bool View::has_many_retransmits() const {
+  return totem() != nullptr && state_.present->retransmits.are_many();
+}
+
 const Clients* View::clients() const {
   return known_.clients && state_.present->clients ? &*state_.present->clients : nullptr;
 }

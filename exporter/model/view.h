@@ -96,6 +96,7 @@ class View {
   // Only corosync 2 has them.
   [[nodiscard]] const RedundantRings& redundant_rings() const;
   [[nodiscard]] const Totem* totem() const;
+  [[nodiscard]] bool has_many_retransmits() const;
   [[nodiscard]] const Clients* clients() const;
 
  private:

@@ -97,6 +97,11 @@ std::vector<Note> notes_of(const model::Concerns& concerns) {
   if (concerns.are_links_unknown) {
     add("links_unknown", "it is not known whether all links are up");
   }
+  if (concerns.retransmits) {
+    add("retransmits", *concerns.retransmits +
+                           " sends messages again and again, so a member may not get them, and no "
+                           "new membership may form after the stop");
+  }
   if (concerns.has_stuck_client) {
     add("client_stuck", "a client of corosync on " + *concerns.has_stuck_client +
                             " does not read its messages, so its peers may hang after the stop");

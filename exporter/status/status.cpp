@@ -248,7 +248,7 @@ class Warnings {
     }
   }
 
-  void add_totem(const Totem& totem, const Retransmits& retransmits) {
+  void add_totem(const Totem& totem, bool has_many_retransmits) {
     if (totem.network_fault == true) {
       add({.kind = WarningKind::network_fault,
            .message = "Corosync cannot form a membership: check the network and the firewall"});
@@ -258,7 +258,7 @@ class Warnings {
            .message = "Corosync could not apply the new corosync.conf, and may not start with it; "
                       "its log says why"});
     }
-    if (retransmits.are_many()) {
+    if (has_many_retransmits) {
       add({.kind = WarningKind::retransmits,
            .message = "Messages of this node get lost, and it sends them again and again"});
     }
@@ -357,7 +357,7 @@ std::vector<Warning> warnings_of(const Status& status, const View& view) {
     warnings.add_clients(*clients);
   }
   if (const Totem* const totem = view.totem()) {
-    warnings.add_totem(*totem, view.state().present->retransmits);
+    warnings.add_totem(*totem, view.has_many_retransmits());
   }
   return warnings.take();
 }

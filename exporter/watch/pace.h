@@ -34,6 +34,7 @@ inline constexpr int slow_every = 3;
 struct When {
   SteadyTime now{};
   bool is_in_trouble = false;
+  bool has_token_apart = false;  // see model/settlement.h
 
   [[nodiscard]] bool is_due(Pace pace, bool is_slow_due) const {
     return pace == Pace::each_poll || (pace == Pace::in_trouble && is_in_trouble) ||

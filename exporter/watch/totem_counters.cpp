@@ -15,6 +15,12 @@ bool is_of_the_ring(const TotemStatistic& row) {
          is("recovery_token_lost");
 }
 
+// Where the token does not prove that messages arrive, these do.
+bool is_of_the_messages(const TotemStatistic& row) {
+  const auto is = [&](TotemKey key) { return &key.row() == &row; };
+  return is("mcast_rx") || is("mcast_retx") || is("memb_merge_detect_rx");
+}
+
 }  // namespace
 
 void TotemCounters::refresh(const Read& read, When when, Scope scope) {
@@ -32,12 +38,13 @@ void TotemCounters::refresh(const Read& read, When when, Scope scope) {
   const bool is_slow_due = is_whole || now - slow_read_ >= slow_after_;
   bool has_moved = false;
   for (const TotemStatistic& row : totem_statistics) {
-    if (scope == Scope::of_the_ring && !is_of_the_ring(row)) {
+    const bool is_proof = when.has_token_apart && is_of_the_messages(row);
+    if (scope == Scope::of_the_ring && !is_of_the_ring(row) && !is_proof) {
       continue;
     }
     if (row.pace == Pace::while_forming && is_whole) {
       has_moved = update(row, read) || has_moved;
-    } else if (when.is_due(row.pace, is_slow_due)) {
+    } else if (is_proof || when.is_due(row.pace, is_slow_due)) {
       update(row, read);
     }
   }

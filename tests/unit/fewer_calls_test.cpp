@@ -150,7 +150,7 @@ class TotemCountersTest : public ::testing::Test {
           ++calls;
           return keys[std::string{row.key}];
         },
-        {now, is_in_trouble}, scope);
+        {now, is_in_trouble, has_token_apart}, scope);
   }
   // Raises these counters, and expects that the next reading has all values.
   void expect_after(std::initializer_list<const char*> raised) {
@@ -168,6 +168,7 @@ class TotemCountersTest : public ::testing::Test {
   std::map<std::string, std::uint64_t> keys;
   SteadyTime now{};
   bool is_in_trouble = false;
+  bool has_token_apart = false;
   bool has_token = true;
   TotemCounters::Scope scope = TotemCounters::Scope::all;
   std::string failing;
@@ -186,6 +187,23 @@ TEST_F(TotemCountersTest, TheProofThatACalmRingWorksCostsFourCalls) {
   refresh();
   EXPECT_EQ(calls, 4);
   expect_after({"memb_join_tx", "recovery_entered", "memb_merge_detect_tx"});
+}
+
+TEST_F(TotemCountersTest, OnlyWithUdpEachPollAsksWhetherMessagesArrive) {
+  for (const auto& [each, more] :
+       {std::pair{TotemCounters::Scope::all, 1}, {TotemCounters::Scope::of_the_ring, 3}}) {
+    counters = TotemCounters{slow_after({.has_slow_pace = true})};
+    keys.clear();
+    scope = each;
+    has_token_apart = false;
+    for (int reading = 0; reading < 4; ++reading) {
+      refresh();
+    }
+    const int with_knet = calls;
+    has_token_apart = true;
+    expect_after({"memb_merge_detect_rx", "mcast_rx", "mcast_retx"});
+    EXPECT_EQ(calls, with_knet + more);
+  }
 }
 
 TEST_F(TotemCountersTest, WithTheSlowPaceNoCounterIsOlderThanThreePolls) {

@@ -20,10 +20,12 @@ class SettlementTest : public ::testing::Test {
 
   void configure(std::chrono::milliseconds token, bool has_device = false, std::size_t nodes = 3) {
     ConfigurationRead reading = configuration(three_nodes());
+    reading.info.transport = transport;
     reading.running = RunningConfiguration{.nodes = std::vector<ListedNode>(nodes),
                                            .token_timeout = token,
                                            .consensus_timeout = token * 6 / 5,
-                                           .fail_recv_const = 2500};
+                                           .fail_recv_const = 2500,
+                                           .merge_timeout = merge};
     story.then(has_device ? with_device(reading) : reading);
   }
   // One poll, after so many more tokens.
@@ -60,10 +62,36 @@ class SettlementTest : public ::testing::Test {
     return kinds;
   }
 
+  std::string transport = "knet";
+  std::chrono::milliseconds merge = 200ms;
   Story story = three_quorate();
   RingActivity counters{.tokens = 100, .joins = 10, .rings = 2};
   RingId newest = ring(1, 8);
 };
+
+TEST_F(SettlementTest, WithUdpTokensProveNothingUnlessMessagesArriveToo) {
+  const auto after = [&](std::uint64_t detects, std::uint64_t messages, std::uint64_t again) {
+    counters.merge_detects_received += detects;
+    counters.messages_received = counters.messages_received.value_or(0) + messages;
+    counters.retransmits += again;
+    poll();
+    return said();
+  };
+  settle();
+  EXPECT_EQ(after(0, 0, 0), "settled") << "knet carries both in the same way";
+  for (const char* const udp : {"udp", "udpu"}) {
+    transport = udp;
+    configure(3s);
+    EXPECT_EQ(after(5, 0, 0), "settled") << "an idle ring";
+    EXPECT_EQ(after(0, 0, 0), "unknown");
+    EXPECT_EQ(after(0, 100, 5), "settled") << "a busy one that loses some";
+    EXPECT_EQ(after(0, 101, 100), "unknown") << "it hears only itself";
+  }
+  merge = 10s;
+  configure(3s);
+  EXPECT_EQ(after(1, 0, 0), "settled");
+  EXPECT_EQ(after(0, 0, 0), "settled") << "the next merge detect is not due";
+}
 
 TEST_F(SettlementTest, TheVerdictFromBeforeTheConnectionProvesNothing) {
   EXPECT_EQ(said(), "unknown");
