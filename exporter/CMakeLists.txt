@@ -78,6 +78,7 @@ add_library(config STATIC
   config/known_keys.cpp
   config/mount.cpp
   config/next_start.cpp
+  config/node_ids.cpp
   config/parser.cpp
   config/secrets.cpp
   config/service.cpp

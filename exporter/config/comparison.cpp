@@ -9,6 +9,7 @@
 
 #include "config/cmap_keys.h"
 #include "config/defaults.h"
+#include "config/node_ids.h"
 #include "config/secrets.h"
 #include "model/qnetd_host.h"
 
@@ -40,17 +41,12 @@ std::vector<Keys> entries_in(const Keys& keys) {
   return entries;
 }
 
-// With udp and udpu, corosync makes an id from the address if the entry has none, and writes it
-// into cmap. The ids that people choose are far lower.
-bool has_made_id(const Keys& node) {
-  constexpr std::uint64_t first_address = 1U << 24U;
-  return number_in(node, "nodeid") >= first_address;
-}
-
 std::string label_of(const Keys& node) {
   return text_in(node, "name")
       .value_or(text_in(node, "ring0_addr").value_or(text_in(node, "nodeid").value_or("a node")));
 }
+
+std::string of_a_node(const std::string& field) { return "nodelist.node." + field; }
 
 class Comparison {
  public:
@@ -65,7 +61,7 @@ class Comparison {
   }
 
  private:
-  void add(std::string setting, Value now, Value then, bool needs_restart) {
+  void add(std::string key, std::string setting, Value now, Value then, bool needs_restart) {
     const bool hides_now = now && is_concealed(*now);
     if (hides_now) {
       now = "hidden";
@@ -76,7 +72,8 @@ class Comparison {
     changes_.push_back({.setting = std::move(setting),
                         .in_force = std::move(now),
                         .next = std::move(then),
-                        .needs_restart = needs_restart});
+                        .needs_restart = needs_restart,
+                        .key = std::move(key)});
   }
 
   // The default of mcastaddr is in doubt; see default_groups.
@@ -91,7 +88,7 @@ class Comparison {
     for (const std::string& key : keys) {
       if (!key.starts_with("runtime.") && !key.starts_with("nodelist.node.") &&
           !has_same_effect(now_, next, key)) {
-        add(public_name(key), shown(now_.keys, key), shown(next, key),
+        add(key, public_name(key), shown(now_.keys, key), shown(next, key),
             needs_restart(now_, next, key));
       }
     }
@@ -105,7 +102,7 @@ class Comparison {
       return node.contains("nodeid") && text_in(node, "nodeid") != own_id;
     };
     if (own_id && !added.empty() && std::ranges::all_of(added, is_other)) {
-      add("the nodeid of this node", own_id, "not in the node list", true);
+      add(of_a_node("nodeid"), "the nodeid of this node", own_id, "not in the node list", true);
     }
     for (const Keys& node : running) {
       const auto same = std::ranges::find_if(added, [&](const Keys& other) {
@@ -118,24 +115,25 @@ class Comparison {
       } else {
         // A reload that removes one of two entries with an id cuts off the other one, too.
         const auto has_its_id = [&](const Keys& other) { return shares(node, other, "nodeid"); };
-        add(label_of(node), "in the node list", "not in it",
+        add(of_a_node("nodeid"), label_of(node), "in the node list", "not in it",
             std::ranges::count_if(running, has_its_id) > 1);
       }
     }
     for (const Keys& node : added) {
-      add(label_of(node), "not in the node list", "in it", false);
+      add("nodelist.node", label_of(node), "not in the node list", "in it", false);
     }
   }
 
-  void compare_node(Keys now, const Keys& then) {
+  void compare_node(Keys now, Keys then) {
     const auto number = number_in(now, "nodeid");
     // Corosync makes an id from the address if the entry has none.
     const bool is_self = number ? model::NodeId{static_cast<std::uint32_t>(*number)} == nodes_.self
                                 : text_in(now, "ring0_addr") == own_entry_address();
     const model::NodeId listed{static_cast<std::uint32_t>(number.value_or(0))};
     const model::NodeId id = is_self ? nodes_.self.value_or(listed) : listed;
-    if (has_made_id(now) && !then.contains("nodeid")) {
-      now.erase("nodeid");
+    if (number || then.contains("nodeid")) {
+      add_made_id(now, now_.keys);
+      add_made_id(then, next_.parsed.keys);
     }
     if (is_self && nodes_.own_votes) {
       now["quorum_votes"] = std::to_string(*nodes_.own_votes);
@@ -149,7 +147,7 @@ class Comparison {
       if (now.contains(field) && then.contains(field)) {
         fields.erase(field);
         const auto seen = nodes_.addresses.find({id, link});
-        compare_address(setting(field),
+        compare_address(field, setting(field),
                         seen != nodes_.addresses.end() ? Value{seen->second} : std::nullopt,
                         now.at(field), then.at(field));
       }
@@ -159,14 +157,20 @@ class Comparison {
       const Value before = value_of(now, field, now_.dialect);
       const Value after = value_of(then, field, now_.dialect);
       if (before != after) {
-        add(setting(field), before, after,
+        add(of_a_node(field), setting(field), before, after,
             field == "nodeid" || (field.ends_with("_addr") && !is_knet));
       }
     }
   }
 
-  void compare_address(std::string setting, const Value& seen, const std::string& loaded,
-                       const std::string& host) {
+  void add_made_id(Keys& entry, const Keys& keys) const {
+    if (const auto id = made_id(entry, keys, now_.dialect, next_.hosts)) {
+      entry.try_emplace("nodeid", to_string(*id));
+    }
+  }
+
+  void compare_address(const std::string& field, std::string setting, const Value& seen,
+                       const std::string& loaded, const std::string& host) {
     const bool is_looked_up = next_.hosts.contains(host);
     const bool is_unknown = !is_looked_up && is_host_name(host);
     const bool prevents_start = now_.dialect == Dialect::v3 && is_unresolved(next_, host);
@@ -178,7 +182,7 @@ class Comparison {
     if (!resolved || !model::is_equal_host(now, *resolved)) {
       const std::string then =
           resolved == host ? host : fmt::format("{} ({})", host, resolved.value_or("no address"));
-      add(std::move(setting), now, then, true);
+      add(of_a_node(field), std::move(setting), now, then, true);
     }
   }
 
@@ -198,18 +202,6 @@ class Comparison {
 std::vector<model::SettingChange> compare(const InForce& now, const Nodes& nodes,
                                           const File& next) {
   return Comparison{now, nodes, next}.changes();
-}
-
-Keys with_made_ids(const InForce& now, Keys file) {
-  const std::vector<Keys> loaded = entries_in(now.loaded);
-  for (const auto& [position, entry] : nodes_in(file)) {
-    for (const Keys& node : loaded) {
-      if (has_made_id(node) && shares(node, entry, "ring0_addr")) {
-        file.try_emplace(node_prefix(position) + "nodeid", node.at("nodeid"));
-      }
-    }
-  }
-  return file;
 }
 
 bool lists_this_node(const InForce& now, const File& next) {

@@ -27,9 +27,6 @@ struct Nodes {
 [[nodiscard]] std::vector<model::SettingChange> compare(const InForce& now, const Nodes& nodes,
                                                         const File& next);
 
-// The keys of the file, and for each entry without an id the one that corosync has made for it.
-[[nodiscard]] Keys with_made_ids(const InForce& now, Keys file);
-
 // Whether the file has an entry that this node may take for its own.
 [[nodiscard]] bool lists_this_node(const InForce& now, const File& next);
 

@@ -12,6 +12,7 @@
 #include <sstream>
 #include <stdexcept>
 #include <system_error>
+#include <utility>
 #include <vector>
 
 #include "base/descriptor.h"
@@ -178,7 +179,11 @@ File read_file(const Search& search) {
     file.digest = std::hash<std::string>{}(*content);
     // After the reading, so that a change in between counts.
     file.origin = is_file_of_start(path, search) ? Origin::same_file : Origin::unknown;
-    file.parsed = parse(*content, search.dialect);
+    Parsed parsed = parse(*content, search.dialect);
+    if (parsed.keys.size() > most_settings) {
+      throw std::runtime_error{"it has more than " + std::to_string(most_settings) + " settings"};
+    }
+    file.parsed = std::move(parsed);
   } catch (const std::runtime_error& error) {
     file.unreadable = error.what();
   }

@@ -14,6 +14,8 @@
 namespace corosync_exporter::config {
 
 inline constexpr std::size_t largest_file = std::size_t{1} << 20U;
+// The comparison is quadratic in some keys. Corosync's 384 nodes have at most 11 each.
+inline constexpr std::size_t most_settings = 5000;
 
 struct Search {
   std::optional<std::string> path{};  // of --corosync.config-file

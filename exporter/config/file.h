@@ -19,6 +19,8 @@ enum class Origin {
   same_file,
 };
 
+using Hosts = std::map<std::string, std::vector<std::string>>;
+
 struct File {
   std::string path{};        // empty if it is unknown
   std::string unreadable{};  // why it was not read
@@ -27,7 +29,7 @@ struct File {
   std::size_t digest = 0;  // of the text
   Origin origin = Origin::unknown;
   Parsed parsed{};
-  std::map<std::string, std::vector<std::string>> hosts{};  // the addresses of each ringN_addr
+  Hosts hosts{};  // the addresses of each ringN_addr
   bool operator==(const File&) const = default;
 };
 

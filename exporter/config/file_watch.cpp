@@ -6,6 +6,7 @@
 #include <sys/inotify.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <csignal>
@@ -61,6 +62,8 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
   }
 
  private:
+  static constexpr const char* hosts_file = "/etc/hosts";
+
   bool is_stopped() const {
     const Lock lock{mutex_};
     return !wake_;
@@ -85,8 +88,8 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
       watch(file.path);
       file = read_file(*wanted);
     }
-    if (const auto mount = mount_of(file.path); mount && first_mount_.is_replaced(*mount)) {
-      file = {.path = file.path, .unreadable = model::file_was_replaced, .dialect = file.dialect};
+    if (const char* const why = why_outdated(file)) {
+      file = {.path = file.path, .unreadable = why, .dialect = file.dialect};
     }
     file.origin = first_text_.origin_of(file);
     for (const Address& address : addresses_in(file.parsed.keys)) {
@@ -106,6 +109,22 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
       std::thread{[self = shared_from_this(), file]() mutable { self->complete(file); }}.detach();
       is_resolving_ = true;
     }
+  }
+
+  // Null unless a mount shows a file that the host has replaced.
+  const char* why_outdated(const File& file) {
+    const auto is_replaced = [](FirstMount& first, const std::string& path) {
+      const auto mount = mount_of(path);
+      return mount && first.is_replaced(*mount);
+    };
+    const auto has_name = [](const Address& address) { return is_host_name(address.host); };
+    const bool are_hosts_replaced = is_replaced(first_mount_of_hosts_, hosts_file);
+    if (is_replaced(first_mount_, file.path)) {
+      return model::file_was_replaced;
+    }
+    return are_hosts_replaced && std::ranges::any_of(addresses_in(file.parsed.keys), has_name)
+               ? model::hosts_were_replaced
+               : nullptr;
   }
 
   void add_addresses(File& file) const {
@@ -136,7 +155,7 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
   void watch(const std::string& path) {
     constexpr std::uint32_t changes = IN_CLOSE_WRITE | IN_ATTRIB | IN_MOVED_TO | IN_MOVE_SELF;
     const std::filesystem::path directory = std::filesystem::path{path}.parent_path();
-    inotify_add_watch(events_.get(), "/etc/hosts", changes);
+    inotify_add_watch(events_.get(), hosts_file, changes);
     is_watched_ = inotify_add_watch(events_.get(), path.c_str(), changes) >= 0;
     is_watched_ = inotify_add_watch(events_.get(), directory.c_str(), changes) >= 0 || is_watched_;
     // A directory or a link on the way to the file may be replaced, too.
@@ -181,6 +200,7 @@ class FileWatch::Worker : public std::enable_shared_from_this<Worker> {
   bool is_watched_ = false;
   FirstText first_text_;
   FirstMount first_mount_;
+  FirstMount first_mount_of_hosts_;
 
   mutable Mutex mutex_;
   std::function<void()> wake_ GUARDED_BY(mutex_);  // empty: the thread ends

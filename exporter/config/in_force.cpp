@@ -122,6 +122,20 @@ void correct_transport(InForce& state, const Observed& observed) {
   }
 }
 
+// Corosync 2 sets its rings up only at its start, but a reload changes their addresses in cmap.
+void correct_rings(InForce& state, int rings) {
+  if (rings > 1 && !has_link(state.keys, 1)) {
+    state.keys[link_prefix(1) + "bindnetaddr"] = "unknown";
+  } else if (rings == 1) {
+    for (const Address& address : addresses_in(state.keys)) {
+      if (address.link > 0) {
+        state.keys.erase(address.key);
+      }
+    }
+    std::erase_if(state.keys, [](const auto& one) { return link_of(one.first) > 0; });
+  }
+}
+
 void correct_group(InForce& state, const std::string& prefix,
                    const std::vector<kernel::UdpSocket>& groups) {
   const auto value = [&](const char* name) {
@@ -347,6 +361,9 @@ InForce with_unknown_lines(InForce state, const Keys& loaded) {
 
 InForce corrected(InForce state, const Observed& observed) {
   correct_transport(state, observed);
+  if (observed.rings) {
+    correct_rings(state, *observed.rings);
+  }
   const std::string transport = transport_of(state);
   if (state.dialect == Dialect::v3 && transport != "knet" &&
       value_of(state.keys, "totem.crypto_hash", state.dialect) != "none") {

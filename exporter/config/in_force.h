@@ -49,6 +49,7 @@ struct Observed {
   std::optional<std::vector<kernel::UdpSocket>> bound{};
   std::map<model::LinkNumber, std::string> own_addresses{};
   std::multimap<int, std::string> in_network{};  // own addresses that fit a link's bindnetaddr
+  std::optional<int> rings{};                    // of corosync 2
   std::optional<model::Votes> votes{};
   model::TieBreaker::Kind tie_breaker = model::TieBreaker::Kind::unknown;
   bool is_tie_breaker_due = false;  // a start with the loaded options would turn it on

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "config/key_values.h"
 
-#include <arpa/inet.h>
-
 #include <iterator>
 #include <string>
 #include <utility>
 
 #include "config/cmap_keys.h"
 #include "config/defaults.h"
+#include "config/node_ids.h"
 
 namespace corosync_exporter::config {
 
@@ -21,20 +20,12 @@ std::optional<std::uint32_t> votes_in(const Keys& keys, std::string_view key) {
   return number ? std::optional{static_cast<std::uint32_t>(*number)} : std::nullopt;
 }
 
-// Corosync 2 takes the IPv4 address of ring 0 (totemip_iface_check in totemip.c), unless each node
-// has its own totem.nodeid.
+// Corosync 3 writes the ids that it makes into cmap itself.
 std::optional<NodeId> id_of(const Keys& node, const Keys& keys, Dialect dialect) {
-  constexpr std::uint32_t without_high_bit = 0x7fff'ffff;
   if (const auto number = number_in(node, "nodeid")) {
     return NodeId{static_cast<std::uint32_t>(*number)};
   }
-  in_addr address{};
-  if (dialect != Dialect::v2 || keys.contains("totem.nodeid") ||
-      inet_pton(AF_INET, text_in(node, "ring0_addr").value_or("").c_str(), &address) != 1) {
-    return std::nullopt;
-  }
-  const std::uint32_t id = ntohl(address.s_addr);
-  return NodeId{text_in(keys, "totem.clear_node_high_bit") == "yes" ? id & without_high_bit : id};
+  return dialect == Dialect::v2 ? made_id(node, keys, dialect) : std::nullopt;
 }
 
 }  // namespace

@@ -22,7 +22,11 @@ std::optional<std::string> text_in(const Keys& keys, std::string_view key) {
 }
 
 std::optional<std::uint64_t> number_in(const Keys& keys, std::string_view key) {
-  return parse_number<std::uint64_t>(text_in(keys, key).value_or(""));
+  return parse_number<std::uint32_t>(text_in(keys, key).value_or(""));
+}
+
+std::optional<std::uint64_t> config_version_in(const Keys& keys) {
+  return parse_number<std::uint64_t>(text_in(keys, "totem.config_version").value_or(""));
 }
 
 std::string node_prefix(std::size_t position) { return fmt::format("nodelist.node.{}.", position); }

@@ -21,7 +21,11 @@ enum class Dialect { v2, v3 };
 inline constexpr int most_links = 8;
 
 [[nodiscard]] std::optional<std::string> text_in(const Keys& keys, std::string_view key);
+// Empty above 32 bits, so that no calculation overflows. Corosync takes any text under a dotted
+// name such as `totem.token`, and stores it in cmap; its own numbers have 32 bits, except for this
+// one:
 [[nodiscard]] std::optional<std::uint64_t> number_in(const Keys& keys, std::string_view key);
+[[nodiscard]] std::optional<std::uint64_t> config_version_in(const Keys& keys);
 
 // "nodelist.node.2."
 [[nodiscard]] std::string node_prefix(std::size_t position);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Notices that a mount shows an old corosync.conf. A container may have the file itself mounted. If
 // the host then replaces the file by a rename, as most tools do, the container keeps the old one.
-// The same happens to a mounted directory that is replaced.
+// The same happens to a mounted directory that is replaced, and to /etc/hosts.
 //
 // Threads: one at a time; it may wait for the disk. No errors: without /proc, it notices nothing.
 #pragma once

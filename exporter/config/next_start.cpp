@@ -9,6 +9,7 @@
 #include "base/utf8.h"
 #include "config/defaults.h"
 #include "config/key_values.h"
+#include "config/node_ids.h"
 #include "config/secrets.h"
 #include "config/validation.h"
 #include "model/node_list.h"
@@ -59,7 +60,10 @@ void describe(const InForce& in_force, const File& file, model::NextStart& next)
   const Keys& keys = file.parsed.keys;
   next.is_parsed = true;
   next.has_started = file.origin != Origin::unknown;
-  next.nodes = listed_nodes(with_made_ids(in_force, keys), file.dialect);
+  // If cmap lacks the ids that corosync has made, the same list must not look like another one.
+  const bool shows_ids = std::ranges::all_of(listed_nodes(in_force.loaded, file.dialect),
+                                             [](const auto& node) { return node.id.has_value(); });
+  next.nodes = listed_nodes(shows_ids ? with_made_ids(file) : keys, file.dialect);
   next.listed_twice = find_listed_twice(listed_nodes(keys, file.dialect));  // as it is written
   if ((!next.has_started || !next.changes.empty()) &&
       text_in(keys, "quorum.provider") == "corosync_votequorum") {

@@ -24,6 +24,8 @@ using std::string_view;
 
 constexpr std::size_t longest_line = 511;
 constexpr std::size_t longest_key = 254;
+// PROCESSOR_COUNT_MAX. Corosync does not check it, and writes the other nodes past its array.
+constexpr std::size_t most_nodes = 384;
 
 class Refused : public std::runtime_error {
  public:
@@ -83,6 +85,8 @@ constexpr auto choices = std::to_array<Choices>({
     {"totem.crypto_cipher", "none aes256 aes192 aes128 3des", "none aes256 aes192 aes128"},
     {"totem.crypto_hash", "none md5 sha1 sha256 sha384 sha512",
      "none md5 sha1 sha256 sha384 sha512"},
+    // Although it is the default, corosync refuses `none` from 3.1.3 on: knet does not list it.
+    {"totem.knet_compression_model", "", "zlib lz4 lz4hc lzo2 lzma bzip2 zstd"},
     {"qb.ipc_type", "native shm socket", ""},
     {"system.qb_ipc_type", "", "native shm socket"},
     {"system.sched_rr", "", "yes no"},
@@ -185,6 +189,7 @@ class Parser {
     open_.push_back({.path = path_to(name), .line = line_});
     if (section() == "nodelist") {
       node_ = 0;  // a second list overwrites the first
+      entries_ = 0;
     } else if (is_among(section(),
                         "totem.interface logging.logger_subsys logging.logging_daemon")) {
       held_.clear();
@@ -210,7 +215,10 @@ class Parser {
       held_.clear();
     } else if (section() == "nodelist.node") {
       need(is_v3_ || parsed_.keys.contains(node_prefix(node_) + "ring0_addr"), "ring0_addr");
-      ++node_;
+      entries_ += keys_below(parsed_.keys, node_prefix(node_++)).empty() ? 0U : 1U;
+      if (entries_ > most_nodes) {
+        throw Refused{fmt::format("corosync supports at most {} nodes", most_nodes)};
+      }
     } else if (section() == "logging.logger_subsys") {
       need(held_.contains("subsys"), "subsys");
       store_logging();
@@ -317,6 +325,7 @@ class Parser {
   std::size_t line_ = 0;
   std::vector<Section> open_;
   std::size_t node_ = 0;
+  std::size_t entries_ = 0;  // the nodes that are not empty
   // Values and their lines, until the end of a section that may name its number last.
   std::map<std::string, std::pair<std::string, std::size_t>> held_;
   std::size_t members_ = 0;

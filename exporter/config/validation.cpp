@@ -16,6 +16,7 @@
 #include "base/utf8.h"
 #include "config/cmap_keys.h"
 #include "config/defaults.h"
+#include "config/node_ids.h"
 
 namespace corosync_exporter::config {
 namespace {
@@ -67,6 +68,43 @@ std::string with_address(const std::string& host, const std::string& address) {
   return is_host_name(host) ? shown(host) + " has " + address : address;
 }
 
+constexpr const char* needs_an_id = "has no IPv4 address, so its node needs a nodeid";
+
+// Of the ids that corosync makes. model::find_listed_twice finds a written one that is there twice.
+std::optional<model::FileError> error_in_made_ids(const File& file) {
+  const Keys& keys = file.parsed.keys;
+  std::map<std::uint64_t, Keys> owners;
+  for (const auto& [position, entry] : nodes_in(keys)) {
+    const std::string key = node_prefix(position) + address_field(0);
+    const auto has_name = [](const Keys& one) {
+      return !one.contains("nodeid") && is_host_name(text_in(one, "ring0_addr").value_or(""));
+    };
+    const auto error = [&](const std::string& reason, bool is_of_a_name) {
+      return model::FileError{line_of(file.parsed, key), fmt::format("{} {}", key, reason),
+                              is_of_a_name};
+    };
+    auto id = number_in(entry, "nodeid");
+    if (!id && keys.contains(key) && makes_ids(keys, file.dialect)) {
+      if (const auto made = made_id(entry, keys, file.dialect, file.hosts)) {
+        id = static_cast<std::uint32_t>(*made);
+      } else if (file.dialect == Dialect::v3 && !(has_name(entry) && family_in(file) == AF_INET6)) {
+        return error(needs_an_id, has_name(entry));  // otherwise we have not asked for one
+      }
+    }
+    if (!id) {
+      continue;
+    }
+    const auto [owner, is_first] = owners.try_emplace(*id, entry);
+    if (!is_first && !(entry.contains("nodeid") && owner->second.contains("nodeid"))) {
+      return error(fmt::format("is of a second node with the id {}, which corosync makes from "
+                               "the address if there is no nodeid",
+                               *id),
+                   has_name(entry) || has_name(owner->second));
+    }
+  }
+  return std::nullopt;
+}
+
 // Keeps the first error.
 class Validation {
  public:
@@ -86,6 +124,8 @@ class Validation {
       check_nodes();
       check_ids();
       check_priority();
+    } else {
+      check_rings();
     }
     return std::move(error_);
   }
@@ -211,9 +251,37 @@ class Validation {
   }
 
   void check_ids() {
-    for (const Address& address : addresses_in(keys_)) {
-      require(!is_knet() || number_in(keys_, node_prefix(address.position) + "nodeid") > 0U,
-              address.key, "is of a node without nodeid");
+    constexpr std::uint64_t highest_of_knet = 65535;
+    for (const Address& address : is_knet() ? addresses_in(keys_) : std::vector<Address>{}) {
+      const std::string key = node_prefix(address.position) + "nodeid";
+      require(number_in(keys_, key) > 0U, address.key, "is of a node without nodeid");
+      require(number_in(keys_, key) <= highest_of_knet, key,
+              fmt::format("must be at most {} with knet", highest_of_knet));
+    }
+  }
+
+  // Corosync 2 takes its rings from its own entry, and looks at no other id.
+  void check_rings() {
+    const auto position = number_in(loaded_, "nodelist.local_node_pos");
+    const auto own_host =
+        position ? text_in(loaded_, node_prefix(*position) + address_field(0)) : std::nullopt;
+    const auto require_one_ring = [&](const std::string& key) {
+      require(!keys_.contains(key) || value("totem.rrp_mode") != "none", key,
+              "needs totem.rrp_mode");
+    };
+    require_one_ring(link_prefix(1) + "bindnetaddr");
+    const std::vector<Address> addresses = addresses_in(keys_);
+    // With a new address, any entry may be its own.
+    const bool has_moved =
+        own_host && std::ranges::count(addresses, *own_host, &Address::host) == 0;
+    for (const Address& address : addresses) {
+      if (address.link == 0 && (address.host == own_host || has_moved)) {
+        const std::string prefix = node_prefix(address.position);
+        require_one_ring(prefix + address_field(1));
+        require(keys_.contains(prefix + "nodeid") || keys_.contains("totem.nodeid") ||
+                    value("totem.ip_version") != "ipv6",
+                address.key, needs_an_id);
+      }
     }
   }
 
@@ -264,7 +332,7 @@ std::string unresolved_in(const File& file) {
 
 std::optional<model::FileError> address_error_in(const File& file) {
   if (file.dialect == Dialect::v2) {
-    return std::nullopt;
+    return error_in_made_ids(file);
   }
   std::map<int, std::pair<std::string, std::string>> firsts;  // host and address, by link
   for (const Address& one : addresses_in(file.parsed.keys)) {
@@ -286,7 +354,7 @@ std::optional<model::FileError> address_error_in(const File& file) {
                    is_host_name(host) || is_host_name(one.host));
     }
   }
-  return std::nullopt;
+  return error_in_made_ids(file);
 }
 
 std::optional<model::FileError> start_error_in(const File& file, const Keys& loaded) {

@@ -15,7 +15,8 @@ namespace corosync_exporter::config {
 
 // Of corosync's parser. After such an error, the keys of the file mean nothing.
 [[nodiscard]] std::optional<model::FileError> parse_error_in(const File& file, const Keys& loaded);
-// Of the addresses of the node list. Corosync 2 has none: it starts without the address.
+// Of the addresses of the node list, and of the ids that corosync makes from them. Corosync 2
+// starts without an address that it cannot find.
 [[nodiscard]] std::optional<model::FileError> address_error_in(const File& file);
 // The first name that has no address. Empty if there is none.
 [[nodiscard]] std::string unresolved_in(const File& file);

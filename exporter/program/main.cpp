@@ -22,6 +22,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/snapshot_cell.h"
+#include "base/utf8.h"
 #include "base/version.h"
 #include "config/this_machine.h"
 #include "exposition/renderer.h"
@@ -307,10 +308,10 @@ int print_may_stop(const Options& options, const Logger& log) try {
       foretold = foretell(view, names, model::Stop::clean);
       concerns = concerns_about(view, names, now, {.host_names = config::host_names()});
     } catch (const model::NoSuchMember& error) {
-      complain(UsageError{std::string{"--may-stop: "} + error.what()});
+      complain(UsageError{std::string{"--may-stop: "} + printable(error.what())});
       return exit_usage;
     }
-    if (!print(status::answer_line(names, foretold, concerns) + "\n")) {
+    if (!print(printable(status::answer_line(names, foretold, concerns)) + "\n")) {
       return exit_unknown;
     }
     return foretold.outlook == model::Outlook::quorate ? EXIT_SUCCESS

@@ -331,7 +331,7 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
   }
   known.settings = {.token_timeout = timeout_in(loaded, "runtime.config.totem.token"),
                     .consensus_timeout = timeout_in(loaded, "runtime.config.totem.consensus"),
-                    .version = config::number_in(in_force.keys, "totem.config_version"),
+                    .version = config::config_version_in(in_force.keys),
                     .crypto = crypto_of(in_force),
                     .last_reload_succeeded = read_last_reload(cmap_),
                     .reloads = reloads};
@@ -339,12 +339,13 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
       .token_timeout = known.settings.token_timeout,
       .consensus_timeout = known.settings.consensus_timeout,
       .last_reload_succeeded = known.settings.last_reload_succeeded,
-      .fail_recv_const = config::number_in(loaded, "runtime.config.totem.fail_recv_const")};
+      .fail_recv_const = config::number_in(loaded, "runtime.config.totem.fail_recv_const"),
+      .merge_timeout = timeout_in(loaded, "runtime.config.totem.merge")};
   if (is_intact) {
     running.quorum = options;
     running.listed_twice = find_listed_twice(nodes);
     running.nodes = std::move(nodes);
-    running.links = config::link_count(loaded, dialect == config::Dialect::v3 && !is_knet);
+    running.links = config::link_count(in_force.keys, dialect == config::Dialect::v3 && !is_knet);
     if (loaded.contains("totem.token") || running.token_timeout) {
       running.configured_token = milliseconds{totem_number(loaded, "token", dialect)};
     }
@@ -431,6 +432,10 @@ std::optional<std::uint64_t> ConfigurationReader::runtime(const std::string& key
     runtime_.emplace(key, cmap_.number(key));
   }
   return runtime_.at(key);
+}
+
+std::optional<int> ConfigurationReader::rings() {
+  return generation_ == Generation::v2 ? corosync2::count_rings(cmap_) : std::nullopt;
 }
 
 RedundantRings ConfigurationReader::redundant_rings() {

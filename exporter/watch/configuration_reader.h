@@ -61,7 +61,8 @@ class ConfigurationReader {
   // `crypto` is empty if the keys do not show it.
   [[nodiscard]] model::Settings settings();
 
-  // Empty from corosync 3 on.
+  // Both are empty from corosync 3 on.
+  [[nodiscard]] std::optional<int> rings();
   [[nodiscard]] model::RedundantRings redundant_rings();
 
   [[nodiscard]] Generation generation() const noexcept { return generation_; }

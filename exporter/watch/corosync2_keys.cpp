@@ -12,6 +12,13 @@ bool was_reloaded(CmapReader& icmap) {
   return icmap.number("config.reload_in_progress").has_value();
 }
 
+std::optional<int> count_rings(CmapReader& icmap) {
+  if (!icmap.number("runtime.totem.pg.mrp.rrp.0.faulty")) {
+    return std::nullopt;
+  }
+  return icmap.number("runtime.totem.pg.mrp.rrp.1.faulty") ? 2 : 1;
+}
+
 // Corosync 2 has at most two rings. It writes these keys every 1.5 s (main.c).
 RedundantRings read_redundant_rings(CmapReader& icmap) {
   const auto second = icmap.number("runtime.totem.pg.mrp.rrp.1.faulty");

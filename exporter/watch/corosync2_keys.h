@@ -5,6 +5,8 @@
 // Errors: CorosyncError, CancelledError.
 #pragma once
 
+#include <optional>
+
 #include "model/facts.h"
 #include "watch/cmap_reader.h"
 
@@ -15,5 +17,8 @@ namespace corosync_exporter::watch::corosync2 {
 
 // Empty with a single ring, which corosync never marks as faulty.
 [[nodiscard]] model::RedundantRings read_redundant_rings(CmapReader& icmap);
+
+// The rings that run. Empty in corosync's first 1.5 s.
+[[nodiscard]] std::optional<int> count_rings(CmapReader& icmap);
 
 }  // namespace corosync_exporter::watch::corosync2

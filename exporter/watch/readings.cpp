@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "config/this_machine.h"
 #include "kernel/sock_diag.h"
+#include "model/settlement.h"
 
 namespace corosync_exporter::watch {
 
@@ -64,7 +65,7 @@ void Readings::read(const Request& request, SteadyTime now, const Report& report
       if (!configuration_) {  // flow control has ended its connection
         read_cmap(request, report);
       }
-      read_statistics({now, request.is_in_trouble}, until, report);
+      read_statistics({now, request.is_in_trouble, has_token_apart_}, until, report);
     });
   }
   if (cmap) {
@@ -222,6 +223,7 @@ void Readings::read_cmap(const Request& request, const Report& report) {
       configuration.cluster(request.nodes, [&] { return observe(request); });
   memory_ = configuration.memory();
   has_links_ = may_have_links && reading.info.transport == "knet";
+  has_token_apart_ = has_token_apart(reading.info.transport);
   if (reading.device) {
     locate(*reading.device);
   }
@@ -258,7 +260,7 @@ config::Observed Readings::observe(const Request& request) {
   if (votes_) {
     read_votes_again(request);
   }
-  config::Observed observed{.votes = votes_};
+  config::Observed observed{.rings = configuration_->rings(), .votes = votes_};
   for (const auto& [link, address] : knet_addresses_) {
     if (link.first == self_) {
       observed.own_addresses[link.second] = address;

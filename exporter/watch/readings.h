@@ -136,6 +136,7 @@ class Readings {
   bool refuses_node_status_ = false;  // it is 3.1.0
 
   // Results of one reading that the next one needs
+  bool has_token_apart_ = false;
   bool has_links_ = false;  // only knet has statistics of links
   std::vector<std::string> link_transports_;
   std::optional<model::Votes> votes_;

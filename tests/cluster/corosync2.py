@@ -217,6 +217,36 @@ class WithoutNodeIdsTest(case.ClusterCase):
         return self.lab.status(1).node
 
 
+class NamesWithoutIdsTest(MaintenanceCase):
+    def test_a_deleted_node_is_no_longer_missing(self):
+        def missing():
+            return [dict(node)['node'] for node, value in exporter.page().series('corosync_node_member').items()
+                    if not value]
+        conf = re.sub(r' *nodeid: .*\n', '', self.lab.conf()).replace('ring0_addr: 10.77.0.', 'ring0_addr: node')
+        self.lab.restart(conf)
+        exporter = self.start_exporter(1, OFTEN)
+        exporter.wait_for('corosync_members', 3)
+        self.lab.stop(3, wait=False)
+        wait_until(lambda: missing() == ['10.77.0.3'], case.NOTICE_SECONDS, 'node 3 is missing')
+        self.lab.reload(conf.replace(lab.entry_of(3, conf), ''))
+        exporter.wait_for('corosync_votequorum_expected_votes', 2)
+        wait_until(lambda: not missing(), case.READ_SECONDS, 'no node is missing')
+        self.lab.stop(2, wait=False)
+        wait_until(lambda: missing() == ['10.77.0.2'], case.NOTICE_SECONDS, 'only node 2 is missing')
+
+
+class SecondRingTest(MaintenanceCase):
+    def test_a_reload_adds_no_ring(self):
+        def wait_for_findings(exporter, *checks):
+            wait_until(lambda: findings(exporter.page()) == set(checks), case.READ_SECONDS, f'there are {checks}')
+        early = self.start_connected_exporter(1, OFTEN)
+        wait_for_findings(early, 'single_link')
+        self.lab.reload(re.sub(r'( *)ring0_addr: 10.77.0.(.*)\n', r'\g<0>\1ring1_addr: 10.77.1.\2\n', self.lab.conf()))
+        for exporter in (early, self.start_exporter(2, OFTEN)):
+            wait_for_findings(exporter, 'single_link', 'restart_changes', 'will_not_start')
+        self.assertIsNone(self.lab.run(1, 'corosync', '-t'))
+
+
 if __name__ == '__main__':
     if not lab.IS_COROSYNC_2:
         print('skipped: this is not corosync 2')

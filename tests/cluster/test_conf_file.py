@@ -12,7 +12,7 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 import case
 import lone_corosync
 from exposition import Page
-from lab import IS_COROSYNC_2, Status, corosync_conf, entry_of
+from lab import IS_COROSYNC_2, UDPU, Status, corosync_conf, entry_of
 from lone_corosync import LoneCase
 
 ABOUT_THE_FILE = {'will_not_start', 'restart_changes'}
@@ -35,6 +35,10 @@ def variants(conf):
     def before_second_node(text, lines):
         second = entry_of(2, text)
         return text.replace(second, f'node {{\n{lines}\n}}\n{second}')
+
+    def without_ids(text):
+        return re.sub(r' *nodeid: .*\n', '', text)
+    udpu = corosync_conf(2, totem=UDPU)
     nodelist = re.search(r'(?s)nodelist \{.*?\n\}\n', conf)[0]
     return {
         'CRLF': conf.replace('\n', '\r\n'),
@@ -90,6 +94,20 @@ def variants(conf):
         'an empty node': before_second_node(conf, '# nodeid: 3'),
         'an empty node, and two links': before_second_node(corosync_conf(2, 2), ''),
         'a node with only its name': before_second_node(conf, 'name: spare'),
+        **{f'the id {id}': changed('nodeid: 2', f'nodeid: {id}') for id in (65535, 65536)},
+        'udpu without ids': without_ids(udpu),
+        'ids without their high bit': without_ids(corosync_conf(2, totem=UDPU | {'clear_node_high_bit': 'yes'}))
+        .replace('10.77.0.2', '128.10.0.2'),
+        'IPv6 without ids': without_ids(corosync_conf(2, totem=UDPU | {'ip_version': 'ipv6'}))
+        .replace('10.77.0.1', '::1').replace('10.77.0.2', 'fd00::2'),
+        'an address by name and by number': without_ids(before_second_node(
+            corosync_conf(2, totem=UDPU | {'ip_version': 'ipv4'}), 'ring0_addr: localhost'))
+        .replace('10.77.0.2', '127.0.0.1'),
+        'an id that another address makes': udpu.replace('nodeid: 1\n', 'nodeid: 172818434\n')
+        .replace('nodeid: 2\n', ''),
+        'a second link without rrp_mode': corosync_conf(2, 2, totem={'rrp_mode': None}),
+        **{f'compression {model}': in_totem(f'knet_compression_model: {model}') for model in ('none', 'zlib')},
+        'a huge number under a dotted name': conf + 'totem.token_retransmits_before_loss_const: 3689348814741910323\n',
         'a subsystem without its name': changed('        subsys: QUORUM\n', ''),
     }
 

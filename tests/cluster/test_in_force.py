@@ -5,6 +5,7 @@
 import json
 import os
 import re
+import shutil
 import socket
 import subprocess
 import sys
@@ -97,6 +98,7 @@ class WithoutIdsTest(FileCase):
         self.lab.stop(1)
         self.write(1, conf)
         self.lab.start(1)
+        self.addCleanup(self.lab.stop, 1)
         # A comment, so that the exporter does not take it for the file of the start.
         self.write(1, conf + '# touched\n')
         exporter = self.start_exporter(1, health.OFTEN)
@@ -106,6 +108,17 @@ class WithoutIdsTest(FileCase):
         self.write(1, conf.replace('quorum {', 'quorum {\ntwo_node: 1'))
         wait_until(lambda: 'has not loaded the edited file' in self.finding(exporter, 'no_fault_tolerance'),
                    case.READ_SECONDS, 'a real edit still counts')
+
+    def test_a_written_id_that_looks_like_an_address_is_missed(self):
+        conf = self.lab.conf().replace('nodeid: 2', 'nodeid: 1084771581')
+        self.lab.stop(2)
+        self.lab.stop(1)
+        self.write(1, conf)
+        self.lab.start(1)
+        self.addCleanup(self.lab.stop, 1)
+        self.write(1, conf.replace('nodeid: 1084771581', ''))
+        self.assertRegex(self.finding(self.start_exporter(1, health.OFTEN), 'restart_changes'),
+                         'nodeid of node2 from "1084771581" to "172818434".*With Pacemaker, keep.*restart the whole')
 
 
 class FileTest(FileCase):
@@ -122,6 +135,11 @@ class FileTest(FileCase):
         self.assertIn('because last_man_standing and a quorum device', self.wait_for_script(1, STRICT, 3))
         self.assertEqual(json.loads(self.exporters[1].get('/api/v1/may-stop').body)['note_codes'],
                          ['will_not_start', 'restart_changes'])
+
+    def test_the_flag_spells_out_the_control_characters_of_a_name(self):
+        self.write(1, self.lab.conf(names={2: 'a\x1b[2J\rb'}))
+        wait_until(lambda: r'to "a\u001b[2J\u000db"' in (self.lab.run(1, case.exporter.program(), '--may-stop') or ''),
+                   case.READ_SECONDS, 'the note has the name')
 
     def test_the_test_of_the_file_does_not_log_that_corosync_exits(self):
         self.start_exporters()
@@ -307,6 +325,22 @@ class PathTest(FileCase):
 
     def test_the_same_with_a_tool_that_keeps_the_old_file(self):
         self.replace_under_a_container('cp $0 $0.new && mv $0 $0.old && mv $0.new $0')
+
+    def test_a_container_has_an_old_etc_hosts(self):
+        def replace_hosts():
+            shutil.copy(self.work / 'hosts', self.home / 'new')
+            (self.home / 'new').replace(self.home / 'hosts')
+        replace_hosts()
+        self.start_exporters(run_as=('unshare', '--mount', '--propagation', 'unchanged', 'sh', '-c',
+                                     'mount --bind $0 /etc/hosts && exec "$@"', self.home / 'hosts'))
+        self.write(1, self.lab.conf().replace(address_of(2), 'node2'))
+        self.assertNotIn('not compared', self.wait_for_script(1, STRICT, 0))
+        replace_hosts()
+        self.assertIn('/etc/hosts was replaced', self.wait_for_script(1, STRICT, 3))
+        self.assertIn('restart its container', self.wait_for_script(2, ['--strict', 'node1'], 3))
+        self.wait_for_script(1, STRICT, 0, self.with_the_program())
+        self.write(1, self.lab.conf())
+        self.assertNotIn('not compared', self.wait_for_script(1, STRICT, 0), 'without names, it does not matter')
 
     def test_root_does_not_rely_on_the_copy_that_the_exporter_reads(self):
         copy = self.home / 'copy.conf'

@@ -128,6 +128,28 @@ TEST_F(Corosync2Test, IfAnIdIsUnknownSoIsTheNodeListAndNodesHaveTheirAddressesAs
   EXPECT_EQ(state_.nodes.map().at(id(2)).name, "10.0.0.2");
 }
 
+TEST_F(Corosync2Test, WithUnknownIdsANodeIsMissingOnlyUntilItsEntryIsDeleted) {
+  const auto is_known = [&](std::uint32_t node) {
+    read_again();
+    return state_.nodes.map().contains(id(node));
+  };
+  remove_node_ids();
+  set({{"nodelist.node.0.ring0_addr", "alpha.example"}});
+  start_and_settle();
+  fake_corosync::form({.nodeid = 1, .seq = 16}, {1, 2}, true);
+  EXPECT_TRUE(is_known(3));
+  fake_corosync::change([](fake_corosync::Cluster& cluster) {
+    std::erase_if(cluster.cmap,
+                  [](const auto& key) { return key.first.starts_with("nodelist.node.2."); });
+  });
+  EXPECT_FALSE(is_known(3));
+  fake_corosync::form({.nodeid = 1, .seq = 20}, {1}, false);
+  EXPECT_TRUE(is_known(2));
+  EXPECT_FALSE(is_known(3)) << "although votequorum still names it";
+  fake_corosync::form({.nodeid = 1, .seq = 24}, {1, 3}, true);
+  EXPECT_TRUE(is_known(3));
+}
+
 TEST_F(Corosync2Test, IdsAreNotDerivedIfEachNodeSetsItsOwn) {
   remove_node_ids();
   set({{"totem.nodeid", std::uint32_t{1}}});
@@ -267,6 +289,19 @@ TEST_F(Corosync2Test, PausesAreCountedOnlyIfCorosyncRecordsThem) {
     EXPECT_EQ(state_.scheduling.value().pauses, count);
     EXPECT_EQ(present().totem->pauses.at(0).lasted, std::chrono::milliseconds{1500});
   }
+}
+
+TEST_F(Corosync2Test, AReloadAddsNoRing) {
+  set({{"runtime.totem.pg.mrp.rrp.0.faulty", off}});
+  set(reloaded);
+  for (const std::string node : {"0", "1", "2"}) {
+    set({{"nodelist.node." + node + ".ring1_addr", "10.1.0." + node}});
+  }
+  start_and_settle();
+  EXPECT_EQ(present().running->links, 1U);
+  set({{"runtime.totem.pg.mrp.rrp.1.faulty", off}, {"totem.token", std::uint32_t{2000}}});
+  read_again();
+  EXPECT_EQ(present().running->links, 2U);
 }
 
 TEST_F(Corosync2Test, RingsAreReportedOnlyIfTheyAreRedundant) {

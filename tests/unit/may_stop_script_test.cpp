@@ -82,6 +82,7 @@ TEST_F(MayStopScriptTest, RecognisesEachPhraseWhereTheProgramMeansItAndNowhereEl
       {yes_with({.not_compared = model::file_must_be_named}),
        {"ANSWER", "NOT_COMPARED", "NAME_THE_FILE"}},
       {model::file_was_replaced, {"REPLACED"}},
+      {model::hosts_were_replaced, {"REPLACED"}},
       {'"' + code + '"', {"ONLY_RELOAD_UNKNOWN"}},
       {'"' + code + R"(","will_not_start")", {}}};
   const std::set unread{Cause::not_connected, Cause::not_read, Cause::busy, Cause::forming};

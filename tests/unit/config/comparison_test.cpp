@@ -185,6 +185,20 @@ TEST(ComparisonTest, ShowsTheKeyfileOnlyAsAnAbsolutePath) {
   }
 }
 
+TEST(ComparisonTest, EachChangeOfANodeHasItsKey) {
+  const auto keys = [](const Keys& next) {
+    std::string text;
+    for (const auto& change : compare(started(), {}, {.parsed = {.keys = with(next)}})) {
+      text += change.key + ";";
+    }
+    return text;
+  };
+  EXPECT_EQ(keys({{"nodelist.node.1.name", "b"}}), "nodelist.node.name;");
+  EXPECT_EQ(keys({{"nodelist.node.1.ring0_addr", "10.0.0.9"}}), "nodelist.node.ring0_addr;");
+  EXPECT_EQ(keys({{"nodelist.node.1.nodeid", "9"}}), "nodelist.node.nodeid;nodelist.node;");
+  EXPECT_EQ(keys({{"nodelist.node.2.nodeid", "3"}}), "nodelist.node;");
+}
+
 TEST(ComparisonTest, AddressesCountAndNotTheirSpelling) {
   const auto with_beta_at = [](const char* address) {
     return Nodes{.addresses = {{{NodeId{2}, 0}, address}}};
@@ -210,6 +224,17 @@ TEST(ComparisonTest, WhatCorosync2WritesItselfIsNoDifference) {
                             Dialect::v2),
                     {}),
             "");
+}
+
+TEST(ComparisonTest, TheRingsOfCorosync2AreThoseThatRun) {
+  const Keys two{{"nodelist.node.1.ring1_addr", "10.1.0.2"}};
+  const auto running = [](const Keys& loaded, int rings) {
+    return corrected(reloaded(started({}, Dialect::v2), loaded), {.rings = rings});
+  };
+  EXPECT_EQ(changes(running(two, 1), two), "ring1_addr of beta: - > 10.1.0.2!;");
+  EXPECT_EQ(changes(running({}, 2), {}), "totem.interface.1.bindnetaddr: unknown > -!;");
+  EXPECT_EQ(changes(running(two, 2), two), "");
+  EXPECT_EQ(changes(running({}, 1), {}), "");
 }
 
 TEST(ComparisonTest, TheDefaultGroupMayBeOfEitherFamily) {

@@ -171,7 +171,7 @@ TEST_F(NextStartTest, AnEntryWithoutAnIdKeepsTheOneThatCorosyncHasMadeFromItsAdd
            first + "\n}\nnode {\n" + second + "\n}\n}\n";
   };
   const auto next = [&](const std::string& first, const std::string& second) {
-    return next_start_of(file(udpu(first, second)), &state, nodes);
+    return next_start_of(file(udpu(first, second)), &state, {});
   };
   const std::string one = "ring0_addr: 10.0.0.1";
   const std::string beta = "ring0_addr: beta";
@@ -180,11 +180,68 @@ TEST_F(NextStartTest, AnEntryWithoutAnIdKeepsTheOneThatCorosyncHasMadeFromItsAdd
   EXPECT_EQ(next(one, beta).nodes, loaded);
   EXPECT_EQ(next(one, beta).quorum, quorum_options(state.loaded, loaded));
   EXPECT_EQ(next(beta, one).nodes.at(0).id, loaded.at(1).id);
-  EXPECT_EQ(next(one, "ring0_addr: 10.0.0.3").nodes.at(1).id, std::nullopt);
+  EXPECT_EQ(changes_of(next(one, beta)), "");
+  EXPECT_EQ(next(one, "ring0_addr: 10.0.0.3").nodes.at(1).id, model::NodeId{167772163});
   EXPECT_EQ(next(one, beta + "\nnodeid: 2").nodes.at(1).id, model::NodeId{2});
 
-  start(udpu(one + "\nnodeid: 1", beta + "\nnodeid: 2"));
-  EXPECT_EQ(next(one, beta).nodes.at(1).id, std::nullopt) << "it has lost its line";
+  start(udpu(one, beta));
+  EXPECT_EQ(next(one, beta).nodes, listed_nodes(state.loaded, Dialect::v3)) << "before 3.1.5";
+
+  start(udpu(one + "\nnodeid: 1", beta + "\nnodeid: 1084771581"));
+  const model::NextStart lost = next(one + "\nnodeid: 1", beta);
+  EXPECT_EQ(changes_of(lost), R"(nodeid of beta from "1084771581" to "167772162")");
+  EXPECT_TRUE(lost.changes.at(0).needs_restart);
+}
+
+TEST_F(NextStartTest, WritingTheIdThatCorosync2HasMadeIsNoChange) {
+  const auto parsed = [](const std::string& id) {
+    return parse("totem {\nclear_node_high_bit: yes\n}\nnodelist {\nnode {\n" + id +
+                     "\nring0_addr: 128.0.0.7\n}\n}\n",
+                 Dialect::v2);
+  };
+  const auto changes = [&](const std::string& from, const std::string& to) {
+    state = after_loading({.dialect = Dialect::v2, .has_seen_start = true}, parsed(from).keys);
+    return changes_of(next_start_of({.dialect = Dialect::v2, .parsed = parsed(to)}, &state, {}));
+  };
+  EXPECT_EQ(changes("", "nodeid: 7"), "");
+  EXPECT_EQ(changes("nodeid: 7", ""), "");
+  EXPECT_EQ(changes("", "nodeid: 1"), R"(nodeid of 128.0.0.7 from "7" to "1")");
+}
+
+TEST_F(NextStartTest, Corosync2NeedsAModeForASecondRingAndAnIdForIPv6) {
+  std::string own_host = "a";
+  const auto error = [&](const std::string& totem, const std::string& own,
+                         const std::string& other = "") {
+    const Parsed parsed =
+        parse("totem {\nversion: 2\n" + totem + "\n}\nnodelist {\nnode {\n" + own +
+                  "\nring0_addr: a\n}\nnode {\n" + other + "\nring0_addr: b\n}\n}",
+              Dialect::v2);
+    state = after_loading({.dialect = Dialect::v2}, {{"nodelist.local_node_pos", "0"},
+                                                     {"nodelist.node.0.ring0_addr", own_host}});
+    const auto next = next_start_of({.dialect = Dialect::v2, .parsed = parsed}, &state, {});
+    return next.error.value_or(model::FileError{}).reason;
+  };
+  EXPECT_EQ(error("", "ring1_addr: c"), "nodelist.node.0.ring1_addr needs totem.rrp_mode");
+  EXPECT_THAT(error("interface {\nringnumber: 1\nbindnetaddr: c\n}", ""), HasSubstr("rrp_mode"));
+  EXPECT_EQ(error("rrp_mode: passive", "ring1_addr: c"), "");
+  EXPECT_EQ(error("", "", "ring1_addr: c"), "");
+  EXPECT_THAT(error("ip_version: ipv6", ""), HasSubstr("needs a nodeid"));
+  EXPECT_EQ(error("ip_version: ipv6", "nodeid: 1"), "");
+  own_host = "elsewhere";
+  EXPECT_THAT(error("ip_version: ipv6", "nodeid: 1"), HasSubstr("node.1.ring0_addr has no IPv4"));
+}
+
+TEST_F(NextStartTest, NoNumberUnderADottedNameEndsTheExporter) {
+  for (const char* const number : {"3689348814741910323", "18446744073709551615", "4294967295"}) {
+    for (const char* const name : {"token", "token_retransmits_before_loss_const", "hold",
+                                   "token_coefficient", "interface.0.knet_pong_count"}) {
+      const std::string content = text("consensus: 9000") + "totem." + name + ": " + number;
+      start(text());
+      EXPECT_THAT(found(file(content)), HasSubstr(number)) << name;
+      start(content);
+      EXPECT_THAT(found(file(text())), HasSubstr(number)) << name;
+    }
+  }
 }
 
 TEST_F(NextStartTest, AnEmptyEntryTakesAPositionButIsNoNode) {

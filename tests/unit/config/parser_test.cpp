@@ -63,6 +63,20 @@ TEST(ParserTest, AnOpenSectionIsReportedWhereItBegins) {
   EXPECT_EQ(refused_at("quorum {\n}\ntotem {\nversion: 2\n"), 3U);
 }
 
+TEST(ParserTest, EndsAtTheFirstNodeThatCorosyncHasNoRoomFor) {
+  const auto list = [](int nodes) {
+    std::string text = "nodelist {\nnode {\n}\n";
+    for (int node = 1; node <= nodes; ++node) {
+      text += "node {\nnodeid: " + std::to_string(node) + "\n}\n";
+    }
+    return text + "}\n";
+  };
+  EXPECT_EQ(parse(list(384) + list(384), Dialect::v3).error, std::nullopt);
+  const Parsed parsed = parse(list(6000), Dialect::v3);
+  EXPECT_EQ(parsed.error.value().reason, "corosync supports at most 384 nodes");
+  EXPECT_EQ(parsed.keys.size(), 385);
+}
+
 TEST(ParserTest, KeepsNoSecret) {
   EXPECT_EQ(parse("totem {\nkey: hunter\n}", Dialect::v3).keys.at("totem.key").find("hunter"),
             std::string::npos);
