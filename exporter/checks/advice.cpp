@@ -9,7 +9,6 @@
 #include <optional>
 #include <utility>
 
-#include "checks/apply.h"
 #include "checks/reload.h"
 
 namespace corosync_exporter::checks {
@@ -215,12 +214,8 @@ Advice mildest_of(const Facts& facts, const std::vector<Step>& choices, Goal goa
     change += fmt::format(" {} {}.", fewest.is_for_the_goal ? "Also" : "To be safe, also",
                           fmt::join(fewest.words, ", and "));
   }
-  if (std::ranges::count(best, steps::add_device().words) > 0 ||
-      std::ranges::count(best, steps::remove_device().words) > 0) {
-    change += fmt::format(" {}", caution_for_a_device);
-  }
   return {.change = change,
-          .apply = fewest.needs_restart ? apply_by_restart(facts) : Apply{},
+          .apply = fewest.needs_restart ? Apply::by_restart : Apply::unsaid,
           .files = std::move(files)};
 }
 

@@ -2,11 +2,37 @@
 #include "checks/apply.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include <algorithm>
+#include <initializer_list>
+#include <set>
 #include <string_view>
+#include <vector>
+
+#include "checks/reload.h"
 
 namespace corosync_exporter::checks {
 namespace {
+
+// Without disks, sbd stops feeding its watchdog at the reload, if the device's sync_timeout is
+// longer than the watchdog's timeout (sbd-cluster.c).
+constexpr std::string_view caution_for_a_device =
+    "With diskless sbd, add or remove a device only in a downtime, or all nodes may reset; in any "
+    "case, first see \"Devices\" in the runbook.";
+
+// Pacemaker has its own list of nodes, and names a node after its first address unless it has a
+// name. It fences a node that the file loses.
+constexpr std::string_view caution_for_names =
+    "With Pacemaker, keep each node's name and id if you can, and first see \"Pacemaker\" in the "
+    "runbook.";
+
+// Pacemaker's maintenance mode prevents the fencing, but not the reset by diskless sbd.
+std::string caution_for_encryption(std::string_view instead = "") {
+  return fmt::format(
+      "With Pacemaker, do not reload{}, because a node that misses the new encryption is fenced.",
+      instead);
+}
 
 constexpr std::string_view share_the_file =
     "Give all nodes the same file (see \"Changes\" in the runbook)";
@@ -31,55 +57,135 @@ std::string test_command(const model::NextStart* next) {
                              : "corosync -t -c " + file;
 }
 
+std::string test_the_file(const Facts& facts) {
+  return fmt::format("Test the file with {}, as root on every node.",
+                     test_command(facts.view.next_start()));
+}
+
 std::string test_and_restart(const Facts& facts, std::string_view what) {
-  return fmt::format(
-      "Test the file with {}, as root on every node. Only if it passes on all of them, restart {}.",
-      test_command(facts.view.next_start()), what);
+  return fmt::format("{} Only if it passes on all of them, restart {}.", test_the_file(facts),
+                     what);
 }
-
-Apply reload_and(const Facts& facts, std::string_view more) {
-  if (file_changes_device(facts)) {
-    return {std::string{caution_for_a_device}};
-  }
-  return {fmt::format("{}, and reload it with corosync-cfgtool -R. {}{}", share_the_file, more,
-                      restart_if_it_stays(facts).words)};
-}
-
-}  // namespace
 
 bool file_changes_device(const Facts& facts) {
   return facts.on_disk != nullptr && facts.configured != nullptr &&
          facts.on_disk->has_device != facts.configured->has_device;
 }
 
-Apply restart_this_node(const Facts& facts) {
-  return {test_and_restart(facts, "corosync on this node")};
-}
+// What changes for somebody who follows an advice.
+struct Changes {
+  bool device = false;  // it comes or goes
+  bool names = false;
+  bool encryption = false;
+  bool token = false;
+};
 
-Apply restart_the_cluster(const Facts& facts) {
-  return {.words = test_and_restart(facts, "the whole cluster; see \"Restarts\" in the runbook"),
-          .restarts_cluster = true};
-}
-
-Apply restart_if_it_stays(const Facts& facts) {
-  return {"Go on only if this finding stays. " + restart_the_cluster(facts).words};
-}
-
-Apply apply_by_reload(const Facts& facts) { return reload_and(facts, ""); }
-
-Apply apply_new_token(const Facts& facts) {
-  return reload_and(facts, "Then reload once more, or the links may keep their old timeouts. ");
-}
-
-Apply apply_by_restart(const Facts& facts) {
-  Apply apply = restart_the_cluster(facts);
-  apply.words = fmt::format("That needs more than a reload. {}. {}", share_the_file, apply.words);
-  if (file_changes_device(facts)) {
-    apply.words = fmt::format("{} {}", caution_for_a_device, apply.words);
+Changes changes_by(const Facts& facts, const Advice& advice) {
+  std::set<std::string_view> keys{advice.keys.begin(), advice.keys.end()};
+  const bool applies_file = advice.apply != Apply::unsaid;
+  if (const model::NextStart* const next = facts.view.next_start();
+      next != nullptr && applies_file) {
+    for (const model::SettingChange& change : next->changes) {
+      keys.insert(change.key);
+    }
   }
-  return apply;
+  const auto has = [&](std::initializer_list<std::string_view> some) {
+    return std::ranges::any_of(some, [&](std::string_view key) { return keys.contains(key); });
+  };
+  const auto changes_device = [&](const QuorumSection& file) {
+    return file.has_device != next_section(facts)->has_device;
+  };
+  return {.device = has({"quorum.device"}) || std::ranges::any_of(advice.files, changes_device) ||
+                    (applies_file && file_changes_device(facts)),
+          .names = has({"nodelist.node.name", "nodelist.node.nodeid", "nodelist.node.ring0_addr",
+                        "totem.nodeid", "totem.clear_node_high_bit"}),
+          .encryption = has({"totem.crypto_cipher", "totem.crypto_hash", "totem.crypto_model",
+                             "totem.key", "totem.keyfile"}),
+          .token = has({"totem.token", "totem.token_coefficient"})};
 }
 
-Apply apply_on_proxmox() { return {"For the steps, see \"Changes\" in the runbook."}; }
+// A change that corosync has loaded is undone only with another reload.
+std::string_view how_to_undo(const Facts& facts, const Changes& changes) {
+  if (const auto members = quorate_members(facts);
+      members && effect_of_reload(facts, *members, *facts.configured) != Effect::keeps) {
+    return "Undo the change on all nodes without a reload";
+  }
+  // A reload reaches all nodes, and the others may still have the changed file.
+  return changes.device || changes.encryption ? "Undo the change on all nodes"
+                                              : "Undo the change and reload";
+}
+
+std::string restart_the_cluster(const Facts& facts) {
+  return test_and_restart(facts, "the whole cluster; see \"Restarts\" in the runbook");
+}
+
+std::string by_reload(const Facts& facts, const Changes& changes) {
+  if (file_changes_device(facts)) {
+    return "";  // we cannot see sbd, so nobody is told to reload
+  }
+  // Up to corosync 3.1.10, knet's timers follow a new token timeout one reload late. With those of
+  // a longer one, the failure of one link of several loses the token.
+  const std::string reload = fmt::format(
+      "reload it with corosync-cfgtool -R.{}",
+      changes.token ? " Then reload once more, or the links may keep their old timeouts." : "");
+  if (changes.encryption) {
+    return fmt::format(
+        "{}. {} Go on only if it passes on all of them. {} See \"Restarts\" in the runbook. "
+        "Without Pacemaker, {}",
+        share_the_file, test_the_file(facts),
+        caution_for_encryption(", but restart the whole cluster"), reload);
+  }
+  return fmt::format("{}, and {} Go on only if this finding stays. {}", share_the_file, reload,
+                     restart_the_cluster(facts));
+}
+
+std::string steps_of(const Facts& facts, Apply apply, const Changes& changes) {
+  switch (apply) {
+    case Apply::unsaid:
+      break;
+    case Apply::by_reload:
+      return by_reload(facts, changes);
+    case Apply::by_restart:
+      return fmt::format("That needs more than a reload. {}. {}", share_the_file,
+                         restart_the_cluster(facts));
+    case Apply::restart_this_node:
+      return test_and_restart(facts, "corosync on this node");
+    case Apply::restart_the_cluster:
+      return restart_the_cluster(facts);
+    case Apply::restart_if_it_stays:
+      return "Go on only if this finding stays. " + restart_the_cluster(facts);
+    case Apply::on_proxmox:
+      return "For the steps, see \"Changes\" in the runbook.";
+  }
+  return "";
+}
+
+}  // namespace
+
+std::string how_to_apply(const Facts& facts, const Advice& advice, bool must_wait) {
+  const Changes changes = changes_by(facts, advice);
+  const bool has_steps = advice.apply != Apply::unsaid && !must_wait;
+  std::vector<std::string> sentences;
+  const auto add = [&](bool is_due, std::string_view words) {
+    if (is_due && !words.empty()) {
+      sentences.emplace_back(words);
+    }
+  };
+  if (advice.offers_undo && has_steps) {
+    sentences.push_back(fmt::format("{}, or apply it.", how_to_undo(facts, changes)));
+  }
+  add(changes.device, caution_for_a_device);
+  add(changes.names, caution_for_names);
+  add(changes.encryption && has_steps && advice.apply != Apply::by_reload,
+      caution_for_encryption());
+  add(advice.apply != Apply::unsaid, must_wait ? "First correct what keeps a node from starting."
+                                               : steps_of(facts, advice.apply, changes));
+  return fmt::format("{}", fmt::join(sentences, " "));
+}
+
+bool restarts_cluster(const Facts& facts, const Advice& advice) {
+  return advice.apply == Apply::by_restart || advice.apply == Apply::restart_the_cluster ||
+         changes_by(facts, advice).encryption;
+}
 
 }  // namespace corosync_exporter::checks

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checks/apply.h"
 #include "checks/reload.h"
 
 namespace corosync_exporter::checks {
@@ -133,7 +134,7 @@ std::string caution_about(const Facts& facts, const Advice& advice) {
   if (!members) {
     return "";
   }
-  Plan plan{*members, {*next_section(facts)}, advice.apply.restarts_cluster};
+  Plan plan{*members, {*next_section(facts)}, restarts_cluster(facts, advice)};
   std::string caution = caution_about(facts, plan);
   if (!advice.files.empty()) {
     plan.files = advice.files;

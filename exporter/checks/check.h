@@ -42,16 +42,23 @@ struct Facts {
   return facts.on_disk != nullptr ? facts.on_disk : facts.configured;
 }
 
-// How to put a change into force; see apply.h.
-struct Apply {
-  std::string words{};
-  bool restarts_cluster = false;  // in any case, not only if a reload is not enough
+// How to put a change into force; apply.h has the words.
+enum class Apply {
+  unsaid,
+  by_reload,   // of a changed file, if that may be enough
+  by_restart,  // of the whole cluster, with a changed file
+  restart_this_node,
+  restart_the_cluster,
+  restart_if_it_stays,
+  on_proxmox,  // it copies the file and reloads it by itself
 };
 
 struct Advice {
-  std::string change{};  // what to change; it names no reload and no restart
+  std::string change{};  // what to change; it names no reload, no restart and no caution
   Apply apply{};
   std::vector<QuorumSection> files{};  // after each choice in `change`, if it alters that section
+  std::vector<std::string> keys{};  // that `change` may alter besides, as in model::SettingChange
+  bool offers_undo = false;         // in place of applying the file
 };
 
 // The texts are whole sentences, with this cluster's own numbers.

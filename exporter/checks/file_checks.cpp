@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "checks/advice.h"
-#include "checks/apply.h"
 #include "checks/conditions.h"
 #include "checks/reload.h"
 
@@ -29,41 +28,14 @@ Advice advice_on_error(const model::NextStart& next) {
               : "Correct the file."};
 }
 
-Apply how_to_apply(const Facts& facts, const model::NextStart& next) {
-  if (std::ranges::any_of(next.changes, &model::SettingChange::needs_restart) ||
-      (facts.on_disk != nullptr && reload_costs_quorum(facts, *facts.on_disk))) {
-    return apply_by_restart(facts);
-  }
-  const bool changes_token = std::ranges::any_of(next.changes, [](const auto& change) {
-    return change.setting == "totem.token" || change.setting == "totem.token_coefficient";
-  });
-  const bool changes_encryption = std::ranges::any_of(next.changes, [](const auto& change) {
-    return change.setting.starts_with("totem.crypto_") || change.setting.starts_with("totem.key");
-  });
-  Apply apply = changes_token ? apply_new_token(facts) : apply_by_reload(facts);
-  if (changes_encryption) {
-    apply.words = fmt::format("{} {}", caution_for_encryption, apply.words);
-  }
-  return apply;
-}
-
-// A change that corosync has loaded is undone only with another reload.
-std::string how_to_undo(const Facts& facts) {
-  if (const auto members = quorate_members(facts);
-      members && effect_of_reload(facts, *members, *facts.configured) != Effect::keeps) {
-    return "Undo the change on all nodes without a reload";
-  }
-  // A reload reaches all nodes, and the others may still have the changed file.
-  return file_changes_device(facts) ? "Undo the change on all nodes" : "Undo the change and reload";
-}
-
 Advice advice_on_changes(const Facts& facts, const model::NextStart& next) {
   if (!next.unresolved.empty()) {
     return advice_on_name(next);
   }
-  Apply apply = how_to_apply(facts, next);
-  apply.words = how_to_undo(facts) + ", or apply it. " + apply.words;
-  return {.apply = apply};
+  const bool needs_restart =
+      std::ranges::any_of(next.changes, &model::SettingChange::needs_restart) ||
+      (facts.on_disk != nullptr && reload_costs_quorum(facts, *facts.on_disk));
+  return {.apply = needs_restart ? Apply::by_restart : Apply::by_reload, .offers_undo = true};
 }
 
 Problem no_start(std::string message, const Advice& advice) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/format.h>
 
-#include "checks/apply.h"
 #include "checks/conditions.h"
 #include "model/node_list.h"
 
@@ -18,12 +17,12 @@ std::optional<Problem> node_listed_twice(const Facts& facts) {
         .message = fmt::format("Corosync will not start again, because {}.", reason_of(*twice)),
         .advice = {fmt::format("Correct the file on all nodes. A reload may cut off node {}.",
                                twice->value),
-                   restart_if_it_stays(facts)},
+                   Apply::restart_if_it_stays},
         .prevents_start = true};
   }
   return Problem{.message = fmt::format("A node may not come back after a restart, because {}.",
                                         reason_of(*twice)),
-                 .advice = {"Correct or remove the wrong entry.", apply_by_reload(facts)},
+                 .advice = {"Correct or remove the wrong entry.", Apply::by_reload},
                  .prevents_start = true};
 }
 
@@ -35,18 +34,23 @@ std::optional<Problem> loopback_address(const Facts& facts) {
   const std::string message =
       fmt::format("Link {} of {} has the loopback address {}, so it connects no nodes.",
                   found->link, found->node, found->address);
+  const std::string key = fmt::format("nodelist.node.ring{}_addr", found->link);
   if (found->configured == found->address) {
-    return Problem{.message = message,
-                   .advice = {fmt::format("Set its ring{}_addr to an address that the other nodes "
-                                          "can reach. {}",
-                                          found->link, caution_for_names),
-                              apply_by_restart(facts)}};
+    return Problem{
+        .message = message,
+        .advice = {
+            .change = fmt::format(
+                "Set its ring{}_addr to an address that the other nodes can reach.", found->link),
+            .apply = Apply::by_restart,
+            .keys = {key}}};
   }
   return Problem{
       .message = fmt::format("{} Corosync got it for the name {}.", message, found->configured),
-      .advice = {fmt::format("Give {} its real address in /etc/hosts or in corosync.conf. {}",
-                             found->configured, caution_for_names),
-                 restart_this_node(facts)}};
+      .advice = {
+          .change = fmt::format("Give {} its real address in /etc/hosts or in corosync.conf.",
+                                found->configured),
+          .apply = Apply::restart_this_node,
+          .keys = {key}}};
 }
 
 }  // namespace corosync_exporter::checks

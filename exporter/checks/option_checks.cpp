@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "checks/advice.h"
-#include "checks/apply.h"
 #include "checks/conditions.h"
 #include "model/qnetd_host.h"
 
@@ -65,7 +64,7 @@ std::optional<Problem> blocked_until_restart(const Facts& facts) {
     return Problem{.message = fmt::format("Corosync has turned {} off, because {} from an earlier "
                                           "corosync.conf is still in force.",
                                           what, by),
-                   .advice = {.apply = restart_the_cluster(facts)}};
+                   .advice = {.apply = Apply::restart_the_cluster}};
   };
   if (options.two_node && !in_force.two_node && in_force.auto_tie_breaker) {
     return blocked("two_node", "auto_tie_breaker");
@@ -152,13 +151,13 @@ std::optional<Problem> qnetd_on_a_node(const Facts& facts) {
   const auto& nodes = facts.view.state().nodes;
   const auto node = nodes.find(*id);
   const bool has_name = node != nodes.end() && node->second.name;
-  return Problem{.message = fmt::format("The quorum device's server runs on {} (host: {}). If that "
-                                        "node fails, the device's vote is lost with it.",
-                                        has_name ? *node->second.name : "node " + to_string(*id),
-                                        facts.view.configured_device()->host),
-                 .advice = {fmt::format(
-                     "Run corosync-qnetd on a machine that does not depend on the cluster. {}",
-                     caution_for_a_device)}};
+  return Problem{
+      .message = fmt::format("The quorum device's server runs on {} (host: {}). If that "
+                             "node fails, the device's vote is lost with it.",
+                             has_name ? *node->second.name : "node " + to_string(*id),
+                             facts.view.configured_device()->host),
+      .advice = {.change = "Run corosync-qnetd on a machine that does not depend on the cluster.",
+                 .keys = {"quorum.device"}}};
 }
 
 std::optional<Problem> device_does_not_fit(const Facts& facts) {

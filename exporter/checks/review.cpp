@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checks/apply.h"
 #include "checks/caution.h"
 
 namespace corosync_exporter::checks {
@@ -36,14 +37,10 @@ std::size_t nodes_without_a_list(const model::View& view,
                                          options->expected_votes.value_or(0)}));
 }
 
-// While another problem may keep a node from starting, nothing must be reloaded or restarted.
-std::string words_of(const Facts& facts, Advice advice, bool must_wait) {
-  if (must_wait && !advice.apply.words.empty()) {
-    advice.apply = {"First correct what keeps a node from starting."};
-  }
+std::string words_of(const Facts& facts, const Advice& advice, bool must_wait) {
   std::string words;
   for (const std::string& part :
-       {caution_about(facts, advice), advice.change, advice.apply.words}) {
+       {caution_about(facts, advice), advice.change, how_to_apply(facts, advice, must_wait)}) {
     words += (words.empty() || part.empty() ? "" : " ") + part;
   }
   return words;
@@ -66,7 +63,7 @@ std::vector<Finding> findings_of(const Facts& facts, const Policy& policy) {
       findings.push_back({.check = check->name,
                           .severity = check->severity,
                           .message = std::move(problem.message),
-                          .advice = words_of(facts, std::move(problem.advice), must_wait)});
+                          .advice = words_of(facts, problem.advice, must_wait)});
     }
   }
   return findings;

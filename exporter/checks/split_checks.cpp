@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "checks/advice.h"
-#include "checks/apply.h"
 #include "checks/conditions.h"
 
 namespace corosync_exporter::checks {
@@ -17,10 +16,10 @@ namespace {
 constexpr std::string_view both_parts = "two parts of the cluster can both have quorum";
 
 // corosync.conf is right, but a reload does not change `option`.
-Problem unsafe_until_restart(const Facts& facts, std::string_view option) {
+Problem unsafe_until_restart(std::string_view option) {
   return {.message = fmt::format("With {} as an earlier corosync.conf has put it in force, {}.",
                                  option, both_parts),
-          .advice = {.apply = restart_the_cluster(facts)}};
+          .advice = {.apply = Apply::restart_the_cluster}};
 }
 
 std::optional<Step> towards_safe_last_man_standing(const QuorumSection& section) {
@@ -76,7 +75,7 @@ std::optional<Problem> two_node_without_wait_for_all(const Facts& facts) {
 std::optional<Problem> tie_breaker_unsafe(const Facts& facts) {
   if (!has_hazard(facts.next, Hazard::tie_breaker)) {
     return has_hazard(facts.now, Hazard::tie_breaker)
-               ? std::optional{unsafe_until_restart(facts, "auto_tie_breaker")}
+               ? std::optional{unsafe_until_restart("auto_tie_breaker")}
                : std::nullopt;
   }
   const QuorumSection& section = *facts.configured;
@@ -100,7 +99,7 @@ std::optional<Problem> last_man_standing_unsafe(const Facts& facts) {
   const bool is_configured = section != nullptr && section->last_man_standing;
   const bool can_split = has_hazard(facts.next, Hazard::last_man_standing);
   if (!can_split && has_hazard(facts.now, Hazard::last_man_standing)) {
-    return unsafe_until_restart(facts, "last_man_standing");
+    return unsafe_until_restart("last_man_standing");
   }
   if (is_configured && !can_split && !has_one_vote_each(section->node_votes)) {
     return Problem{

@@ -7,7 +7,6 @@
 #include <ratio>
 #include <string>
 
-#include "checks/apply.h"
 #include "checks/conditions.h"
 
 namespace corosync_exporter::checks {
@@ -18,6 +17,9 @@ using std::chrono::milliseconds;
 
 // From this number of nodes on, corosync adds token_coefficient to the token timeout.
 constexpr std::size_t coefficient_from_nodes = 3;
+
+// A move to knet may change them, because it refuses the ids that corosync has made.
+constexpr const char* ids_of_knet = "nodelist.node.nodeid";
 
 // "3.65 s", to the millisecond.
 std::string seconds_text(milliseconds duration) {
@@ -34,7 +36,7 @@ Problem too_slow(const Facts& facts, const std::string& how_long, const std::str
       .advice = {fmt::format("This check is not for sbd: there, change no timeout, and remove "
                              "--fencing.watchdog-timeout. On Proxmox VE, {}.",
                              remedy),
-                 apply_on_proxmox()}};
+                 Apply::on_proxmox}};
 }
 
 // The sync waits until qnetd has given the silent node up: after one and a half heartbeats, each of
@@ -112,9 +114,9 @@ std::optional<Problem> single_link(const Facts& facts) {
   const bool is_knet = info && info->transport == "knet";
   Advice advice{"Add a second link on a separate network."};
   if (!is_knet) {
-    advice.change += fmt::format(" That needs the transport knet, or rrp_mode in corosync 2. {}",
-                                 caution_for_names);
-    advice.apply = apply_by_restart(facts);
+    advice.change += " That needs the transport knet, or rrp_mode in corosync 2.";
+    advice.apply = Apply::by_restart;
+    advice.keys = {ids_of_knet};
   }
   const auto& nodes = facts.running.nodes;
   if (!facts.running.quorum.value_or(model::QuorumOptions{}).lists_this_node ||
@@ -139,18 +141,21 @@ std::optional<Problem> not_encrypted(const Facts& facts) {
   }
   const auto& info = facts.view.state().info;
   const bool is_knet = info && info->transport == "knet";
-  const std::string change =
-      "Set crypto_cipher and crypto_hash, with the same authkey on all nodes.";
+  Advice advice{.change = "Set crypto_cipher and crypto_hash, with the same authkey on all nodes.",
+                .apply = Apply::by_reload,
+                .keys = {"totem.crypto_cipher"}};
+  if (!is_knet) {
+    advice.change += " Corosync 3 also needs the transport knet.";
+    advice.apply = Apply::by_restart;
+    advice.keys.emplace_back(ids_of_knet);
+  }
   return Problem{
       .message =
           crypto->hash == "none"
               ? "The traffic between the nodes is neither encrypted nor signed, so anyone on "
                 "that network can read it and join in."
               : "The traffic between the nodes is signed, but not encrypted.",
-      .advice = is_knet ? Advice{fmt::format("{} {}", change, caution_for_encryption)}
-                        : Advice{fmt::format("{} Corosync 3 also needs the transport knet. {}",
-                                             change, caution_for_names),
-                                 apply_by_restart(facts)}};
+      .advice = advice};
 }
 
 }  // namespace corosync_exporter::checks

@@ -97,7 +97,7 @@ std::vector<Case> cases() {
       {"will_not_start", two().with(two_node).with_device("ffsplit", 1),
        "because two_node and a quorum device"},
       {"will_not_start", two().with(last_man).with_device("ffsplit", 1),
-       "Remove the device. With diskless sbd"},
+       "Remove the device. Until then, keep corosync running. With diskless sbd"},
       {"will_not_start", two().with(tie_breaker).with_device("ffsplit", 1), "Remove the device."},
       {"will_not_start", two().with(downscale).with_device("ffsplit", 1),
        "Remove allow_downscale, or remove the device."},
@@ -342,7 +342,7 @@ TEST(ChecksTest, NoReloadIsAdvisedThatTakesHalfOfTheVotesAway) {
 
 std::string advice_to_apply(Configured running, const Configured& changed,
                             const std::string& setting = "") {
-  return sentences({"restart_changes", running.on_disk({.changes = {{.setting = setting}},
+  return sentences({"restart_changes", running.on_disk({.changes = {{.key = setting}},
                                                         .is_parsed = true,
                                                         .quorum = changed.quorum,
                                                         .device = changed.device,
@@ -450,16 +450,36 @@ TEST(ChecksTest, AdviceThatMayRenameANodeSaysWhatPacemakerNeeds) {
   EXPECT_THAT(sentences({"loopback_address", beside(id(2), "", {{0, "b", "127.0.1.1"}})}), warns);
 }
 
-TEST(ChecksTest, WithPacemakerTheEncryptionChangesOnlyInADowntime) {
-  const auto warns = ::testing::HasSubstr("With Pacemaker, change the encryption only in a down");
-  const auto changing = [](const std::string& setting) {
-    return sentences({"restart_changes", three().on_disk({.changes = {{.setting = setting}}})});
-  };
-  EXPECT_THAT(sentences({"not_encrypted", three().crypto(plain())}), warns);
-  for (const char* const setting : {"totem.crypto_cipher", "totem.crypto_hash", "totem.keyfile"}) {
-    EXPECT_THAT(changing(setting), warns) << setting;
+std::string advice_on_changing(const std::string& key, bool needs_restart = false) {
+  return sentences({"restart_changes",
+                    three().on_disk({.changes = {{.needs_restart = needs_restart, .key = key}}})});
+}
+
+TEST(ChecksTest, AnEditOfANameAnIdOrAFirstAddressSaysWhatPacemakerNeeds) {
+  const auto warns = ::testing::HasSubstr("With Pacemaker, keep each node's name and id");
+  for (const std::string field : {"name", "nodeid", "ring0_addr"}) {
+    EXPECT_THAT(advice_on_changing("nodelist.node." + field), warns);
+    EXPECT_THAT(advice_on_changing("nodelist.node." + field, true), warns);
   }
-  EXPECT_THAT(changing("totem.token"), ::testing::Not(warns));
+  for (const char* const key : {"nodelist.node", "nodelist.node.ring1_addr", "totem.token"}) {
+    EXPECT_THAT(advice_on_changing(key), Not(::testing::HasSubstr("Pacemaker")));
+  }
+}
+
+TEST(ChecksTest, WithPacemakerNothingAdvisesAReloadOfTheEncryption) {
+  const auto restarts =
+      AllOf(::testing::HasSubstr("With Pacemaker, do not reload, but restart the whole cluster"),
+            ::testing::HasSubstr("Without Pacemaker, reload it"),
+            Not(::testing::HasSubstr("and reload")));
+  EXPECT_THAT(sentences({"not_encrypted", three().crypto(plain())}), restarts);
+  for (const char* const key : {"totem.crypto_cipher", "totem.crypto_hash", "totem.keyfile"}) {
+    EXPECT_THAT(advice_on_changing(key), restarts);
+    EXPECT_THAT(advice_on_changing(key, true), ::testing::HasSubstr("Pacemaker, do not reload"));
+  }
+  const NextStart also_twice{.changes = {{.key = "totem.key"}},
+                             .is_parsed = true,
+                             .listed_twice = ListedTwice{.kind = ListedTwice::Kind::name}};
+  EXPECT_THAT(sentences({"node_listed_twice", three().on_disk(also_twice)}), restarts);
 }
 
 TEST(ChecksTest, EachRemedyOfTheManualLinksToTheConditionsOfAChange) {
