@@ -133,8 +133,9 @@ bool is_of_a_member(std::string_view key) {
 }  // namespace
 
 const std::vector<std::string>& totem_keys() {
-  static const std::vector<std::string> keys = sorted_totem_keys();
-  return keys;
+  // Never destroyed: FileWatch's thread is detached, and may parse while the process exits.
+  static const auto* const keys = new std::vector<std::string>{sorted_totem_keys()};
+  return *keys;
 }
 
 bool is_known(std::string_view key) {

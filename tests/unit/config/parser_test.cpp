@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include <cstdlib>
 #include <string>
 
 namespace corosync_exporter::config {
@@ -75,6 +76,20 @@ TEST(ParserTest, EndsAtTheFirstNodeThatCorosyncHasNoRoomFor) {
   const Parsed parsed = parse(list(6000), Dialect::v3);
   EXPECT_EQ(parsed.error.value().reason, "corosync supports at most 384 nodes");
   EXPECT_EQ(parsed.keys.size(), 385);
+}
+
+// FileWatch's thread is detached, so it may parse while the process exits.
+TEST(ParserTest, WorksAfterTheStaticObjectsAreGone) {
+  GTEST_FLAG_SET(death_test_style, "threadsafe");  // a new process, which has not parsed yet
+  static constexpr auto works = [] {
+    return parse("totem.token_coefficient: 5", Dialect::v3).keys.begin()->second == "5";
+  };
+  const auto parse_and_exit = [] {
+    if (std::atexit([] { std::_Exit(works() ? 0 : 1); }) == 0 && works()) {
+      std::exit(1);  // NOLINT(concurrency-mt-unsafe): that is the case
+    }
+  };
+  EXPECT_EXIT(parse_and_exit(), ::testing::ExitedWithCode(0), "");
 }
 
 TEST(ParserTest, KeepsNoSecret) {
