@@ -323,7 +323,7 @@ class SecuredTest(WithPrometheus, case.FakeCase):
         stranger = namespaces.Client(tls=self.context)
         self.assertEqual(exporter.get('/metrics', client=stranger).status, 401)
         (complaint,) = complaints(exporter)
-        self.assertIn('web.yml:8: basic_auth_user: ', complaint)
+        self.assertIn('web.yml:8: this key must be ', complaint)
 
         self.replace('web.yml', TLS + USERS)
         self.wait_for_reload(exporter, True)
@@ -358,7 +358,7 @@ class SecuredTest(WithPrometheus, case.FakeCase):
             exporter.hang_up()
             wait_until(lambda: len(complaints(exporter)) > told, RELOAD_SECONDS, 'the log reports it')
         for complaint in complaints(exporter):
-            self.assertIn('web.yml:8: basic_auth_user: ', complaint)
+            self.assertIn('web.yml:8: this key must be ', complaint)
         self.wait_for_reload(exporter, False)
         self.assertEqual(self.reloads(exporter), (0, 1))
 

@@ -164,7 +164,7 @@ class PackageTest(MachineCase):
                    'the log says that the configuration is unchanged')
         self.machine.path(WEB_CONFIG).write_text('basic_auth_user: {}\n')
         self.run_in('systemctl', 'reload', SERVICE)
-        wait_until(lambda: f'{WEB_CONFIG}:1: basic_auth_user: ' in self.journal(), PATIENCE_SECONDS,
+        wait_until(lambda: f'{WEB_CONFIG}:1: this key must be ' in self.journal(), PATIENCE_SECONDS,
                    'the log has the error')
         self.assertEqual(self.status_with('new'), 200)
         self.assertEqual((self.main_pid(), self.machine.property('NRestarts')), (pid, '0'))
