@@ -21,10 +21,10 @@ enum class Dialect { v2, v3 };
 inline constexpr int most_links = 8;
 
 [[nodiscard]] std::optional<std::string> text_in(const Keys& keys, std::string_view key);
-// Empty above 32 bits, so that no calculation overflows. Corosync takes any text under a dotted
-// name such as `totem.token`, and stores it in cmap; its own numbers have 32 bits, except for this
-// one:
+// Empty above 32 bits, so that no calculation overflows. Under a dotted name such as `totem.token`,
+// corosync takes any text, and stores it in cmap.
 [[nodiscard]] std::optional<std::uint64_t> number_in(const Keys& keys, std::string_view key);
+// The only setting with 64 bits.
 [[nodiscard]] std::optional<std::uint64_t> config_version_in(const Keys& keys);
 
 // "nodelist.node.2."

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads corosync.conf by the rules of exec/coroparse.c in corosync 2.4 and 3. No key tells the
-// releases of corosync 3 apart, so where they differ, it accepts what any of them accepts. Only a
-// choice that later ones refuse is an UnknownChoice, which a corosync that has loaded it overrules.
+// releases of corosync 3 apart, so where they differ, it accepts what any of them accepts. The one
+// exception is a compression model that later ones refuse: that is an UnknownChoice.
 //
 // Pure. No error quotes a text of the file, which may be a secret.
 #pragma once

@@ -71,6 +71,7 @@ std::string with_address(const std::string& host, const std::string& address) {
 constexpr const char* needs_an_id = "has no IPv4 address, so its node needs a nodeid";
 
 // Of the ids that corosync makes. model::find_listed_twice finds a written one that is there twice.
+// With `ip_version: ipv6`, it is unknown whether a name also has an IPv4 address.
 std::optional<model::FileError> error_in_made_ids(const File& file) {
   const Keys& keys = file.parsed.keys;
   std::map<std::uint64_t, Keys> owners;
@@ -88,7 +89,7 @@ std::optional<model::FileError> error_in_made_ids(const File& file) {
       if (const auto made = made_id(entry, keys, file.dialect, file.hosts)) {
         id = static_cast<std::uint32_t>(*made);
       } else if (file.dialect == Dialect::v3 && !(has_name(entry) && family_in(file) == AF_INET6)) {
-        return error(needs_an_id, has_name(entry));  // otherwise we have not asked for one
+        return error(needs_an_id, has_name(entry));
       }
     }
     if (!id) {
