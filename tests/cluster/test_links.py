@@ -119,6 +119,8 @@ class LinksTest(health.HealthCase):
         # The latency is the mean of up to 2048 pings, so it changes slowly. A restart of node 1 resets it.
         self.lab.stop(1)
         self.addCleanup(Wire(self.lab, 2, 1, DELAY_SECONDS / 2).remove)  # half of it in each direction
+        # Before the removal, which can lose a ping: knet would then declare the link down during the next test.
+        self.addCleanup(self.lab.stop, 2)
         self.lab.start(1)
         exporter = self.start_exporter(1, health.OFTEN)
         exporter.wait_for(CONNECTED, 1, node_id='2', link='1')
