@@ -6,7 +6,7 @@ rule_files:
 evaluation_interval: 1m
 group_eval_order:
   [corosync-names, corosync-clusters, corosync-quorum, corosync-split-brain, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow]
 
 tests:
   - name: both nodes have one warning, b has a second one, and both restart corosync at 15:00

@@ -6,7 +6,7 @@ rule_files:
 evaluation_interval: 15s
 group_eval_order:
   [corosync-names, corosync-clusters, corosync-quorum, corosync-split-brain, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow]
 
 tests:
   - name: a host dies, and its exporter with it; the names that it had are remembered

@@ -7,7 +7,7 @@ rule_files:
 evaluation_interval: 15s
 group_eval_order:
   [corosync-clusters, corosync-quorum, corosync-split-brain, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes, corosync-names]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-names]
 
 tests:
   - name: all hosts of a cluster without quorum go down, and the first one returns

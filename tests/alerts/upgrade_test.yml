@@ -6,7 +6,7 @@ rule_files:
 evaluation_interval: 15s
 group_eval_order:
   [corosync-names, corosync-clusters, corosync-quorum, corosync-split-brain, corosync-exporter, corosync-configuration,
-   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow, corosync-nodes]
+   corosync-resets, corosync-membership, corosync-links, corosync-totem, corosync-slow]
 
 tests:
   # The old series end at 5:00 without being marked as stale. Quorum is lost at 6:00.
