@@ -37,10 +37,11 @@ set_tests_properties(rules_in_other_programs PROPERTIES LABELS long RUN_SERIAL O
 # A quick sample of seeded incidents, and a large one.
 add_test(NAME incidents COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/run)
 add_test(NAME incidents_many COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/run --seed 4 --seeds 24 --incidents 30)
-add_test(NAME incidents_guest COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/test_guest.py)
-add_test(NAME incidents_endings COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/test_endings.py)
-add_test(NAME incidents_reboots COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/test_reboots.py)
-set_tests_properties(incidents incidents_guest incidents_endings incidents_reboots PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
+set_tests_properties(incidents PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
+foreach(name IN ITEMS endings failed_scrape guest reboots)
+  add_test(NAME incidents_${name} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/test_${name}.py)
+  set_tests_properties(incidents_${name} PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
+endforeach()
 set_tests_properties(incidents_many PROPERTIES LABELS long SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
 # Each rule needs a test that fails without it.
 add_check(alerts_have_tests alerts ${PROJECT_SOURCE_DIR} --self-test-rules)
