@@ -131,11 +131,12 @@ class Incident:
 
 
 class Scripted(Incident):
-    """These steps happen to three nodes. No scrape fails by chance."""
+    """These steps happen to a cluster of that shape. No scrape fails by chance."""
 
-    def __init__(self, watch, number, name, steps):
+    def __init__(self, watch, number, name, steps, shape=(3, 'majority')):
+        nodes, votes = shape
         super().__init__(random.Random(number), watch, number, lambda *_: steps,
-                         Cluster(name, {id: f'node{id}' for id in (1, 2, 3)}), is_labelled=False)
+                         Cluster(name, {id: f'node{id}' for id in range(1, nodes + 1)}, votes), is_labelled=False)
 
     def _losses_of(self, dice):
         return set()

@@ -59,6 +59,7 @@ def with_counters(incident):
 
 class RebootsCase(unittest.TestCase):
     INTERVAL, AWAY, END = 15, 45, 1920
+    SHAPE = (3, 'majority')
 
     def groups(self):
         return evaluation.groups_of(EXAMPLES, alerts=ALERTS)
@@ -67,7 +68,7 @@ class RebootsCase(unittest.TestCase):
         """`stories`: {name: (steps, all warnings and critical alerts)}"""
         watch = Watch(interval or self.INTERVAL, self.END, range(0), interval or self.INTERVAL, offline=offline)
         groups = groups or self.groups()
-        incidents = [Scripted(watch, number, f'{name}/{number}', stories[name][0])
+        incidents = [Scripted(watch, number, f'{name}/{number}', stories[name][0], self.SHAPE)
                      for number, name in enumerate([*stories] * CLUSTERS)]
         series = {name: samples for one in incidents for name, samples in with_counters(one).items()
                   if scraped in name}
