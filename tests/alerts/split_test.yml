@@ -65,6 +65,17 @@ tests:
       - {alertname: CorosyncSplitBriefly, eval_time: 6m}
       - {alertname: CorosyncSplitBriefly, eval_time: 7m, exp_alerts: *warning}
 
+  # A pause costs the exporter no connection. Corosync had restarted on a long before, and b's exporter just before.
+  - name: a node is paused until the other one has dropped it
+    interval: 1m
+    input_series: [
+      *up_a, *node_a, *flag_a, *members_a, *peer_a, *leaves_a, *tokens_a,
+      {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1"}', values: 2x20},
+      *up_b, *node_b, *flag_b, *members_b, *peer_b, *leaves_b, *tokens_b,
+      {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1"}', values: 2x1 1x18}]
+    alert_rule_test:
+      - {alertname: CorosyncSplitBriefly, eval_time: 4m, exp_alerts: *warning}
+
   - name: one node is scraped twice
     interval: 1m
     input_series: [
@@ -143,6 +154,18 @@ tests:
       {series: 'corosync_totem_messages_received_total{job="corosync", instance="b:1", message="token"}', values: 9000+90x1 stale _x2 10+90x15},
       {series: 'corosync_totem_messages_received_total{job="corosync", instance="a:1", message="join"}', values: 4x20},
       {series: 'corosync_totem_messages_received_total{job="corosync", instance="b:1", message="join"}', values: 4x20}]
+    promql_expr_test: *never
+
+  # Before its restart, each corosync had counted fewer tokens than it does at the next scrape.
+  - name: corosync restarts in turn just after its start
+    interval: 1m
+    input_series: [
+      *up_a, *node_a, *flag_a, *members_a, *peer_a, *leaves_a,
+      {series: 'corosync_totem_messages_received_total{job="corosync", instance="a:1", message="token"}', values: _x3 20 60+90x16},
+      {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1"}', values: _x3 1 2x16},
+      *up_b, *node_b, *flag_b, *members_b, *peer_b, *leaves_b,
+      {series: 'corosync_totem_messages_received_total{job="corosync", instance="b:1", message="token"}', values: _x3 20 40+90x16},
+      {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1"}', values: _x3 1 2x16}]
     promql_expr_test: *never
 
   - name: the targets get a label, and then corosync restarts in turn

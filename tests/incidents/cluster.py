@@ -148,6 +148,11 @@ class Cluster:
         self.stop_exporter(id)
         self.kill(id)
 
+    def roll_back(self, id):
+        """To a snapshot of the running machine from an hour before. Its record ends there."""
+        self.reset(id)
+        self.nodes[id].resets[:] = [Reset(self.now, self.now - 3600, 'held')]
+
     def cut(self, id):
         self.nodes[id].side = id
         self._soon(FAILURE_SECONDS)

@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A clean reboot of all nodes at once gets a warning, unless another alert tells. What only looks so gets none."""
+"""A clean reboot of all nodes at once gets a warning, unless another alert tells. A reset of most gets a critical alert.
+What only looks so gets neither."""
 
 import importlib.util
 import shutil
@@ -30,8 +31,8 @@ def reboot(nodes, seconds):
     return [*each(nodes, 'stop', 'stop_exporter'), seconds, *each(nodes, 'start_exporter', 'start')]
 
 
-def reset(nodes, seconds):
-    return [*each(nodes, 'reset'), seconds, *each(nodes, 'start_exporter', 'start')]
+def reset(nodes, seconds, how='reset'):
+    return [*each(nodes, how), seconds, *each(nodes, 'start_exporter', 'start')]
 
 
 def with_counters(incident):
@@ -61,15 +62,15 @@ class RebootsCase(unittest.TestCase):
     INTERVAL, AWAY, END = 15, 45, 1920
     SHAPE = (3, 'majority')
 
-    def groups(self):
-        return evaluation.groups_of(EXAMPLES, alerts=ALERTS)
+    def groups(self, alerts=ALERTS):
+        return evaluation.groups_of(EXAMPLES, alerts=alerts)
 
-    def assert_fire(self, stories, groups=None, offline=range(0), scraped='', interval=None):
+    def assert_fire(self, stories, groups=None, offline=range(0), scraped='', interval=None, clusters=CLUSTERS):
         """`stories`: {name: (steps, all warnings and critical alerts)}"""
         watch = Watch(interval or self.INTERVAL, self.END, range(0), interval or self.INTERVAL, offline=offline)
         groups = groups or self.groups()
         incidents = [Scripted(watch, number, f'{name}/{number}', stories[name][0], self.SHAPE)
-                     for number, name in enumerate([*stories] * CLUSTERS)]
+                     for number, name in enumerate([*stories] * clusters)]
         series = {name: samples for one in incidents for name, samples in with_counters(one).items()
                   if scraped in name}
         fired = {one.name: set() for one in incidents}
@@ -93,6 +94,40 @@ class RebootsTest(RebootsCase):
             'for minutes': (reboot(ALL, 280), {'ExporterDown'}),
             'only corosync': ([*each(ALL, 'stop'), 200, *each(ALL, 'start')], {'ClusterQuorumLost'}),
             'by a reset': (reset(ALL, self.AWAY), {'ClusterReset'})})
+
+
+class RollbacksTest(RebootsCase):
+    END = 1500
+
+    def test_only_machines_that_were_down_together_are_a_reset_of_the_cluster(self):
+        self.assert_fire({
+            'in turn': ([step for node in ALL for step in (*reset([node], 45, 'roll_back'), 3 * self.INTERVAL)], set()),
+            'all at once': (reset(ALL, 45, 'roll_back'), {'ClusterReset'}),
+            'a power cut of 5 s': (reset(ALL, 5), {'ClusterReset'}),
+            'a power cut after a rollback': ([*reset([1], 45, 'roll_back'), 200, *reset([1, 2], 5)], {'ClusterReset'})},
+            self.groups(['ClusterReset']))
+
+
+class RollbacksEachMinuteTest(RollbacksTest):
+    INTERVAL = 60
+
+
+class RollbacksInVmalertTest(RollbacksEachMinuteTest):
+    def groups(self, alerts):
+        return evaluation.late(super().groups(alerts))
+
+
+class PairTest(RebootsCase):
+    """The newest scrapes of both nodes may fail, although one has always had quorum."""
+
+    INTERVAL, END, SHAPE = 60, 2100, (2, 'two_node')
+    IN_TURN = [*reboot([1], 45), 3, *reboot([2], 45)]
+
+    def test_reboots_in_turn_are_no_outage_although_the_departures_count_as_many_as_before(self):
+        self.assert_fire({'in turn': ([*self.IN_TURN, 960, *self.IN_TURN], set())}, clusters=16)
+
+    def test_a_reboot_of_both_gets_the_warning_also_after_those(self):
+        self.assert_fire({'both': ([*self.IN_TURN, 960, *reboot([1, 2], 120)], {WARNING})})
 
 
 class SpecialCasesTest(RebootsCase):
