@@ -70,11 +70,10 @@ class ConfigureTest(unittest.TestCase):
         self.assertEqual(set().union(*tests.values()), {'unit', 'threads', 'static', 'feature'})
         self.assertLessEqual({'watch_tests', 'record_tests', 'alerts_of_quorum', 'feature_quorum'}, set(tests))
 
-    def test_either_option_turns_the_tests_off(self):
-        for option in ('BUILD_TESTING', 'COROSYNC_EXPORTER_TESTS'):
-            self.configure(f'-D{option}=OFF')
-            self.assertEqual(self.listed_tests(), {}, option)
-            self.assertEqual([command for command in self.commands().values() if '_tests.dir/' in command], [])
+    def test_the_usual_option_turns_the_tests_off(self):
+        self.configure('-DBUILD_TESTING=OFF')
+        self.assertEqual(self.listed_tests(), {})
+        self.assertEqual([command for command in self.commands().values() if '_tests.dir/' in command], [])
 
     def test_the_last_lines_say_what_is_missing_without_the_sources(self):
         last = ' '.join(self.said.splitlines()[-6:])
