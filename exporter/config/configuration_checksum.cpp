@@ -34,11 +34,6 @@ Values values_to_compare(const Keys& keys, Dialect dialect) {
   if (dialect == Dialect::v2) {
     values.try_emplace("totem.transport", "udp");
   }
-  // Proxmox VE writes this default beside that line, and older exporters count it. So its nodes
-  // keep equal checksums while their exporters are upgraded.
-  if (text_in(keys, "totem.ip_version") == "ipv4-6") {
-    values.try_emplace("totem.link_mode", "passive");
-  }
   return values;
 }
 
