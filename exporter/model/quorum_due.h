@@ -20,6 +20,8 @@ namespace corosync_exporter::model {
 
 inline constexpr std::chrono::seconds due_after_start{90};
 inline constexpr std::chrono::seconds due_after_end{10};
+// More than the 5 s up to which the rule job_cluster:corosync_newest_loss:timestamp_seconds takes a
+// loss for a brief one.
 inline constexpr std::chrono::seconds brief_loss{6};
 
 // These keep ClusterState::quorum_due_at. Call them with the state before the event.

@@ -119,7 +119,8 @@ std::vector<Note> notes_of(const model::Concerns& concerns) {
   if (concerns.reload_failed) {
     add("reload_failed", warning + "the last reload of corosync.conf failed on the answering node");
   }
-  if (concerns.may_reload_have_failed) {  // released versions of deploy/may-stop know these words
+  if (concerns.may_reload_have_failed) {
+    // deploy/may-stop drops a lone note with this code if corosync's own test accepts the file.
     add("reload_unknown",
         "it is not known whether the last reload of corosync.conf failed; --local as root checks "
         "the file");
@@ -182,7 +183,7 @@ std::string answer_line(const std::vector<std::string>& names, const model::Fore
   return next->file == model::usual_corosync_conf ? line : line + "; its file is " + next->file;
 }
 
-// Scripts go ahead on "device", so no other name contains that word.
+// On "device", deploy/may-stop also needs an answer from the nodes that stop: qnetd may run there.
 std::string_view name_of(Cause cause) {
   using Row = std::pair<Cause, std::string_view>;
   static constexpr std::array names{

@@ -16,8 +16,8 @@ namespace corosync_exporter::status {
 // "the membership changed 12 s ago"; one text for each concern.
 [[nodiscard]] std::vector<std::string> in_words(const model::Concerns& concerns);
 
-// What --may-stop prints. deploy/may-stop recognises some of its words, and released versions of
-// the script do, too: see tests/unit/may_stop_script_test.cpp.
+// What --may-stop prints. As root, deploy/may-stop runs the program and acts on some of these
+// words: see tests/unit/may_stop_script_test.cpp.
 [[nodiscard]] std::string answer_line(const std::vector<std::string>& names,
                                       const model::Foretold& foretold,
                                       const model::Concerns& concerns);
