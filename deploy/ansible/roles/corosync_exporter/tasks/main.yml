@@ -41,5 +41,4 @@
       ansible.builtin.slurp:
         src: /usr/share/{{ _corosync_exporter_name }}/prometheus/templates/corosync-runbook.html
       register: _corosync_exporter_runbook
-      failed_when: false  # older packages have none
       run_once: true

@@ -41,6 +41,6 @@
       start Prometheus with --web.external-url=ADDRESS.
     _corosync_prometheus_missing_text: >-
       http://localhost:9090{{ _corosync_prometheus_console }} does not show the runbook, so the links of the critical alerts and of some warnings do not open.
-      Upgrade the exporters, and start Prometheus with --web.console.templates={{ corosync_prometheus_config_file | dirname }}/consoles.
+      Include a node in the run, and start Prometheus with --web.console.templates={{ corosync_prometheus_config_file | dirname }}/consoles.
       If it has another address or a password, set corosync_prometheus_runbook_url={{ _corosync_prometheus_console }}.
   when: corosync_prometheus_runbook_url | length == 0 and not ansible_check_mode
