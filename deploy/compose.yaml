@@ -6,8 +6,8 @@
 #
 #   echo COROSYNC_EXPORTER_LISTEN=:10056 >>deploy/.env    # on each node, so that the others reach its exporter
 #
-# COROSYNC_EXPORTER_LOCAL names the directory with your alertmanager.yml and your targets. Without it, the examples
-# apply, with any edits that you have made there.
+# Your alertmanager.yml and your targets are in deploy/local, unless COROSYNC_EXPORTER_LOCAL names another directory.
+# Their mounts have the long form, so that `up` fails without them. The short form would create empty directories.
 
 # All services use the host's network: corosync's sockets are there, and the files in deploy/prometheus work
 # unchanged.
@@ -47,7 +47,10 @@ services:
       - --web.console.templates=/consoles
     volumes:
       - ./prometheus:/etc/prometheus:ro
-      - ${COROSYNC_EXPORTER_LOCAL:-./compose}/targets:/etc/prometheus/targets:ro
+      - type: bind
+        source: ${COROSYNC_EXPORTER_LOCAL:-./local}/targets
+        target: /etc/prometheus/targets
+        read_only: true
       - ./compose/consoles:/consoles:ro
       - prometheus:/prometheus
 
@@ -61,7 +64,10 @@ services:
       - --web.listen-address=127.0.0.1:9093
       - --cluster.listen-address= # no cluster of Alertmanagers; otherwise it listens on all addresses
     volumes:
-      - ${COROSYNC_EXPORTER_LOCAL:-./prometheus}:/etc/alertmanager:ro
+      - type: bind
+        source: ${COROSYNC_EXPORTER_LOCAL:-./local}
+        target: /etc/alertmanager
+        read_only: true
       - alertmanager:/alertmanager
 
   grafana:

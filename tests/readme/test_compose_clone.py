@@ -18,11 +18,12 @@ except ImportError:
     sys.exit(77)
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-SET_UP, MOVE = (re.search(r'```sh\n([^`]*mkdir deploy/local[^`]*)```', (ROOT / name).read_text())[1]
+SET_UP, MOVE = (re.search(r'```sh\n([^`]*mkdir -p deploy/local[^`]*)```', (ROOT / name).read_text())[1]
                 for name in ('docs/container.md', 'CHANGELOG.md'))
 TEMPLATE = 'deploy/prometheus/corosync.tmpl'
 TRACKED = 'deploy/prometheus/alertmanager.yml deploy/compose/targets/corosync.yml'
 MINE = '# my edit\n'
+EARLY_UP = 'mkdir -p deploy/local/targets'  # what an engine leaves that creates missing sources of mounts
 
 
 class CloneTest(unittest.TestCase):
@@ -67,10 +68,15 @@ class CloneTest(unittest.TestCase):
         self.assert_is_current_and_clean()
         self.assert_containers_get_the_edits('corosync.title')
 
-    def test_edits_of_tracked_files_stay_in_force_and_can_move_later(self):
-        self.edit(TRACKED)
-        self.shell('git pull --autostash')
+    def test_the_setup_fills_empty_directories_and_no_second_run_overwrites_them(self):
+        self.shell(f'git pull; {EARLY_UP}; {SET_UP}')
+        self.edit('deploy/local/alertmanager.yml deploy/local/targets/corosync.yml')
+        self.shell(f'({SET_UP}) || true')  # the status of cp -n depends on its version
         self.assert_containers_get_the_edits('corosync.title')
+
+    def test_edits_of_tracked_files_can_move_after_an_update_and_an_early_up(self):
+        self.edit(TRACKED)
+        self.shell(f'git pull --autostash; {EARLY_UP}')
         self.shell(MOVE)
         self.assert_is_current_and_clean()
         self.assert_containers_get_the_edits('corosync.title')
@@ -84,7 +90,7 @@ class CloneTest(unittest.TestCase):
     def test_the_move_adds_the_template_and_no_second_run_overwrites_it(self):
         self.edit(TRACKED)
         self.shell(MOVE)
-        self.shell(f'! ({MOVE}) && ! ({SET_UP})')
+        self.shell(f'! ({MOVE})')
         self.assert_is_current_and_clean()
         self.assert_containers_get_the_edits('corosync.title')
 
