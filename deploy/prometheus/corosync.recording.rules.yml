@@ -8,7 +8,7 @@ groups:
   # `topk … timestamp` picks the newest. If two series of a target both go on, it is listed twice, and is left out.
   - name: corosync-names
     rules:
-      # {job, instance, cluster}: one series for each exporter that answers.
+      # {job, instance, cluster}: one series for each exporter that answers. It may know its cluster before its node.
       - record: instance:corosync_cluster:info
         expr: |
           group by (job, instance, cluster) (
@@ -34,13 +34,7 @@ groups:
               1,
               timestamp(instance:corosync_cluster:info)
               * on (job, instance) group_left (node_id, node)
-              topk by (job, instance) (
-                1,
-                timestamp(corosync_local_node_info)
-                or on (job, instance) # an older exporter
-                corosync_node_joins_total
-                and on (job, instance, node_id) count_values by (job, instance) ("node_id", corosync_local_node_id)
-              )
+              topk by (job, instance) (1, timestamp(corosync_local_node_info))
               or on (job, instance)
               (
                 timestamp(instance:corosync_node:info{node_id!=""})
@@ -133,8 +127,7 @@ groups:
       - record: cluster:corosync_nodes:count
         expr: |
           max by (job, cluster) (
-            instance:corosync_cluster:info * on (job, instance) group_left ()
-            (max by (job, instance) (corosync_nodes) or count by (job, instance) (corosync_node_joins_total))
+            instance:corosync_cluster:info * on (job, instance) group_left max by (job, instance) (corosync_nodes)
           )
           or on (job, cluster) (cluster:corosync_nodes:count and cluster:corosync_exporter:count)
 
@@ -157,12 +150,12 @@ groups:
             instance:corosync_cluster:info * on (job, instance) group_left min by (job, instance) (corosync_quorate)
           )
 
-      # How long no node has had quorum; 0 while any has it. The second metric speaks for an older exporter.
+      # How long no node has had quorum; 0 while any has it.
       - record: cluster:corosync_outage:seconds
         expr: |
           min by (job, cluster) (
             instance:corosync_node:info * on (job, instance) group_left
-            max by (job, instance) (corosync_quorum_overdue_seconds or corosync_quorum_loss_seconds == 0)
+            max by (job, instance) (corosync_quorum_overdue_seconds)
           )
 
       # Votes to spare, as the nodes with quorum see them.

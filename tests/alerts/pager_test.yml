@@ -327,7 +327,7 @@ tests:
       - {expr: 'count_over_time(ALERTS{alertname="CorosyncSplitBrain"}[13m])', eval_time: 13m}
 
   # Both nodes fence themselves a minute after they have lost quorum, so their exporters end, too. In the
-  # cluster west, d has an older exporter that does not report how long a loss has lasted.
+  # cluster west, only c loses quorum.
   - name: a cluster loses quorum, and then all of its hosts go down
     interval: 15s
     input_series:

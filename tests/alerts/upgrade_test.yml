@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# Targets that get a new label while Prometheus restarts, and exporters that are older than the rules.
+# Targets that get a new label while Prometheus restarts, and a Prometheus that is new.
 rule_files:
   - ../../deploy/prometheus/corosync.recording.rules.yml
   - ../../deploy/prometheus/corosync.alerts.rules.yml
@@ -141,54 +141,6 @@ tests:
       - expr: group by (alertname, cluster, instance) (ALERTS{severity="critical", alertstate="firing"})
         eval_time: 6m
         exp_samples: [{labels: '{alertname="CorosyncClusterQuorumLost", cluster="east"}', value: 1}]
-
-  - name: an older exporter loses quorum
-    interval: 15s
-    input_series:
-      - {series: 'up{job="corosync", instance="a:1"}', values: 1x40}
-      - {series: 'corosync_up{job="corosync", instance="a:1"}', values: 1x40}
-      - {series: 'corosync_cluster_info{job="corosync", instance="a:1", cluster_name="prod"}', values: 1x40}
-      - {series: 'corosync_quorate{job="corosync", instance="a:1"}', values: 1x19 0x20}
-      - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="a:1"}', values: 0x19 6+15x20}
-      - {series: 'up{job="corosync", instance="b:1"}', values: 1x40}
-      - {series: 'corosync_up{job="corosync", instance="b:1"}', values: 1x40}
-      - {series: 'corosync_cluster_info{job="corosync", instance="b:1", cluster_name="prod"}', values: 1x40}
-      - {series: 'corosync_quorate{job="corosync", instance="b:1"}', values: 1x40}
-      - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1"}', values: 0x40}
-    promql_expr_test:
-      - {expr: 'ALERTS{severity="critical"}', eval_time: 6m45s}
-      - expr: group by (alertname, cluster, instance) (ALERTS{severity="critical", alertstate="firing"})
-        eval_time: 7m
-        exp_samples: [{labels: '{alertname="CorosyncQuorumLost", cluster="prod", instance="a:1"}', value: 1}]
-
-  - name: the only node with a new exporter is cut off
-    interval: 15s
-    input_series:
-      - {series: 'up{job="corosync", instance="a:1"}', values: 1x40}
-      - {series: 'corosync_up{job="corosync", instance="a:1"}', values: 1x40}
-      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster_name="prod", node_id="1", node="node1"}', values: 1x40}
-      - {series: 'corosync_nodes{job="corosync", instance="a:1"}', values: 2x40}
-      - {series: 'corosync_quorate{job="corosync", instance="a:1"}', values: 1x19 0x20}
-      - {series: 'corosync_quorum_overdue_seconds{job="corosync", instance="a:1"}', values: 0x19 6+15x20}
-      - {series: 'up{job="corosync", instance="b:1"}', values: 1x40}
-      - {series: 'corosync_up{job="corosync", instance="b:1"}', values: 1x40}
-      - {series: 'corosync_cluster_info{job="corosync", instance="b:1", cluster_name="prod"}', values: 1x40}
-      - {series: 'corosync_quorate{job="corosync", instance="b:1"}', values: 1x40}
-      - {series: 'corosync_quorum_loss_seconds{job="corosync", instance="b:1"}', values: 0x40}
-    promql_expr_test:
-      - {expr: 'ALERTS{severity="critical"}', eval_time: 5m15s}
-      - expr: group by (alertname, cluster, instance) (ALERTS{severity="critical", alertstate="firing"})
-        eval_time: 5m30s
-        exp_samples: [{labels: '{alertname="CorosyncQuorumLost", cluster="prod", instance="a:1"}', value: 1}]
-
-  - name: corosync dies beside an older exporter
-    interval: 15s
-    input_series:
-      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x7 0x40}
-    promql_expr_test:
-      - expr: group by (alertname) (ALERTS)
-        eval_time: 7m15s
-        exp_samples: [{labels: '{alertname="CorosyncDown"}', value: 1}]
 
   - name: a new Prometheus sees a node first that has just lost quorum
     interval: 15s
