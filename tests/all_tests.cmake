@@ -26,7 +26,7 @@ add_check(compose_notices_faults compose ${PROJECT_SOURCE_DIR} $<TARGET_FILE:cor
 # These take long, or need more tools.
 set_tests_properties(format scripts_lint dashboards dashboards_notice_faults alerts alerts_notice_faults
   alerts_inhibited_notices_faults snippets_notice_faults compose PROPERTIES LABELS static_thorough)
-foreach(name IN ITEMS chats configure_again email grafana_rules latency routes silences target_labels)
+foreach(name IN ITEMS chats configure_again email federation grafana_rules latency routes silences target_labels)
   add_test(NAME ${name} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/prometheus/test_${name}.py)
   set_tests_properties(${name} PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
 endforeach()
@@ -38,7 +38,7 @@ set_tests_properties(rules_in_other_programs PROPERTIES LABELS long RUN_SERIAL O
 add_test(NAME incidents COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/run)
 add_test(NAME incidents_many COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/run --seed 4 --seeds 24 --incidents 30)
 set_tests_properties(incidents PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
-foreach(name IN ITEMS endings failed_scrape guest reboots)
+foreach(name IN ITEMS endings failed_scrape guest reboots restarts)
   add_test(NAME incidents_${name} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/test_${name}.py)
   set_tests_properties(incidents_${name} PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
 endforeach()

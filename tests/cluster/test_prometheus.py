@@ -55,8 +55,12 @@ class PrometheusTest(WithPrometheus, case.ClusterCase):
         self.lab.kill(2)
         self.lab.kill(3)
 
-        wait_until(lambda: self.query(ALERT), 30 + case.RETURN_SECONDS, 'the alert has a result')
-        self.assertEqual(set(SAMPLE.splitlines()) - set(exporter.page().text.splitlines()), set())
+        wait_until(lambda: self.query(ALERT), case.RETURN_SECONDS, 'the alert has a result')
+        wait_until(lambda: set(SAMPLE.splitlines()) <= set(exporter.page().text.splitlines()), case.RETURN_SECONDS,
+                   'the page has the lines of the README')
+
+        exporter.kill()  # as if the node was fenced
+        wait_until(lambda: self.query(ALERT) == [0], case.RETURN_SECONDS, 'the result stays when `up` is 0')
 
     def test_the_alert_of_the_readme_fires_when_corosync_is_killed_on_all_nodes(self):
         self.watch_calm_cluster()
