@@ -3,6 +3,7 @@
 """deploy/prometheus/configure may write into its own directory. A later run then starts from those files."""
 
 import pathlib
+import shlex
 import shutil
 import subprocess
 import tempfile
@@ -17,7 +18,8 @@ class ConfigureAgainTest(unittest.TestCase):
         with tempfile.TemporaryDirectory() as work:
             copy = shutil.copytree(RULES, pathlib.Path(work, 'copy'))
             for arguments in runs:
-                done = subprocess.run(['./configure', *arguments.split()], cwd=copy, capture_output=True, text=True)
+                done = subprocess.run(['./configure', *shlex.split(arguments)], cwd=copy, capture_output=True,
+                                      text=True)
                 self.assertEqual(done.returncode, 0, done.stderr)
             return {file.name: file.read_text() for file in copy.glob('*.yml')}, done.stderr
 
@@ -45,6 +47,25 @@ class ConfigureAgainTest(unittest.TestCase):
         for runs in (['.', '.'], ['--basic .', '--basic .'], ['--job alpha targets', '.'],
                      ['--runbook-url https://site.example/runbook.html .', 'targets']):  # as in a published package
             self.assertEqual(self.configure(*runs)[1], '', runs)
+
+    def test_the_first_line_of_each_file_has_the_options_that_write_it_again(self):
+        full = ('corosync.recording.rules.yml', 'corosync.alerts.rules.yml')
+        for names, *runs in (
+                (full, '--keep-label env --job "my job" --keep-label=dc --runbook-url "https://a.example/?b&c=$(d)" .'),
+                (full, '--job alpha --keep-label env --runbook-url /a.html .', '--keep-label dc .'),
+                (['basic.rules.yml'], '--basic --runbook-url /a.html .', '--basic .'),
+                (['grafana-alerts.yml'], '--grafana --job ha --runbook-url https://a.example/ .')):
+            files = self.configure(*runs)[0]
+            for name in names:
+                with self.subTest(runs, name=name):
+                    mark, options = files[name].splitlines()[0].split(':', 1)
+                    self.assertEqual(mark, '# OPTIONS of configure')
+                    in_a_shell = subprocess.check_output(['sh', '-c', f'printf "%s\\n" {options} .'], text=True)
+                    self.assertTrue(self.configure(shlex.join(in_a_shell.splitlines()))[0][name] == files[name])
+
+    def test_without_settings_the_files_stay_as_shipped(self):
+        self.assertTrue(self.configure('--keep-label env .', '.', '--basic .')[0]
+                        == {file.name: file.read_text() for file in RULES.glob('*.yml')})
 
 
 if __name__ == '__main__':
