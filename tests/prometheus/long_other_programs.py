@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""The file for Grafana in Prometheus 3, from Debian 14; the alerts' links in vmalert, from Debian 13; and the warning
+"""The file for Grafana in Prometheus 3, from Debian 14; the basic alerts in vmalert, from Debian 13; and the warning
 for a healed split in both."""
 
 import os
@@ -72,6 +72,9 @@ class VmalertTest(unittest.TestCase):
 
     def test_a_link_gets_the_default_port_if_the_instance_has_none(self):
         self.assert_passes('basic_ports_test.yml', 'corosync-basic')
+
+    def test_the_basic_alerts(self):
+        self.assert_passes('basic_test.yml', 'corosync-basic')
 
     def test_only_a_healed_split_gets_its_warning(self):
         self.assert_passes('split_test.yml', 'corosync-split-brain')

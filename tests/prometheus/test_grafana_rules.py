@@ -84,7 +84,7 @@ class GrafanaRulesTest(unittest.TestCase):
             texts = [text for rule in rules_of(self.file) for text in (rule['annotations'] | rule['labels']).values()]
             actions = ' '.join(re.findall('{{(.*?)}}', ' '.join(texts)))
             names = set(re.sub(r'".*?"|(?<=\$labels)\.\w+', '', actions).split())
-            self.assertEqual(names - {'if', 'else', 'end', 'reReplaceAll'}, {'$labels'})  # it has Prometheus's functions
+            self.assertEqual(names - {'if', 'else', 'end', 'reReplaceAll'}, {'$labels'})  # as in Prometheus
 
     def test_with_a_runbook_each_alert_links_to_it(self):
         self.assertEqual(self.configure('--runbook-url', RUNBOOK), '')
