@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A clean reboot of all nodes at once gets a warning, unless another alert tells. A reset of most gets a critical alert.
-What only looks so gets neither."""
+"""A clean reboot of all nodes at once gets a warning, unless another alert tells. A reset of most gets a critical
+alert. What only looks so gets neither."""
 
 import importlib.util
 import shutil
