@@ -38,6 +38,7 @@ add_library(model STATIC
   model/facts.cpp
   model/forced_quorum.cpp
   model/foretell.cpp
+  model/loss.cpp
   model/next_start.cpp
   model/node_list.cpp
   model/qnetd_host.cpp

@@ -34,6 +34,7 @@ class Transition {
     state_.quorum_due_at.reset();
     if (!event.has_provider) {
       state_.sources.erase(Source::votequorum);  // there is no votequorum to ask
+      state_.quorum.whole_loss_since.reset();
     }
     Present& present = state_.present.emplace();
     present.has_provider = event.has_provider;
@@ -50,6 +51,9 @@ class Transition {
     state_.quorum_due_at = due_after_disconnect(state_, now_);
     follow_outage(event.failure);
     pause_loss();  // time without a connection is not counted
+    if (!has_ended(event.failure)) {
+      state_.quorum.whole_loss_since.reset();
+    }
     if (is_synced(state_)) {
       tell({.kind = ChangeKind::disconnected, .failure = event.failure});
       state_.disconnected_by = event.failure;
@@ -99,6 +103,7 @@ class Transition {
       return;
     }
     const bool was_synced = is_synced(state_);
+    const bool is_seen = state_.present->verdict.has_value();  // the moment of a change
     follow_quorum(event.quorate);
     state_.present->verdict = Verdict{.quorate = event.quorate, .ring = event.ring};
     state_.present->settlement.see_verdict(event.ring, now_);
@@ -116,10 +121,15 @@ class Transition {
       history.lost_since = now_;
     }
     if (flips && event.quorate) {
-      tell({.kind = ChangeKind::quorum_regained, .lasted = history.last_loss});
+      const auto since = std::exchange(history.whole_loss_since, std::nullopt);
+      const bool is_whole = is_seen && since;
+      tell({.kind = ChangeKind::quorum_regained,
+            .lasted = is_whole ? std::max<Duration>(now_ - *since, {}) : history.last_loss,
+            .is_at_least = !is_whole});
     } else if (flips) {
       ++history.losses;
       history.last_loss = Duration::zero();
+      history.whole_loss_since = is_seen ? std::optional{now_} : std::nullopt;
       tell({.kind = ChangeKind::quorum_lost});
     }
   }
@@ -288,6 +298,7 @@ class Transition {
       // Corosync accepted the connection before that call, so the last failure is over.
       state_.disconnected_by.reset();
       state_.down_since.reset();
+      state_.quorum.whole_loss_since.reset();
     }
   }
 
@@ -323,6 +334,9 @@ class Transition {
   void follow_outage(const Failure& failure) {
     state_.down_since =
         why_blocked(failure) ? std::nullopt : std::optional{state_.down_since.value_or(now_)};
+    if (!state_.down_since) {
+      state_.quorum.whole_loss_since.reset();
+    }
   }
 
   void follow_quorum(bool quorate) {
@@ -599,7 +613,9 @@ std::vector<Change> follow_settlement(ClusterState& state, SteadyTime now) {
         {.kind = ChangeKind::membership_unsettled, .lasted = view.unsettled_for(now)});
   } else if (present.overdue_told && view.is_settled()) {
     const SteadyTime since = *std::exchange(present.overdue_told, std::nullopt);
-    changes.push_back({.kind = ChangeKind::membership_settled, .lasted = now - since});
+    changes.push_back({.kind = ChangeKind::membership_settled,
+                       .lasted = now - since,
+                       .is_at_least = !settlement.has_seen_beginning()});
   }
   return changes;
 }

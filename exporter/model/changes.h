@@ -28,7 +28,7 @@ enum class ChangeKind {
   nodes_added,    // to the configuration
   nodes_removed,  // from it; with `names`
   quorum_lost,
-  quorum_regained,  // `lasted`: how long it was lost, as far as observed
+  quorum_regained,  // `lasted`: how long it was lost (loss.h)
   source_failed,
   source_recovered,
   links_down,  // they are part of both readings
@@ -83,6 +83,10 @@ enum class Weight { good, info, warning, critical };
   return kind == ChangeKind::nodes_left || kind == ChangeKind::nodes_joined;
 }
 
+[[nodiscard]] constexpr bool is_verdict(ChangeKind kind) {
+  return kind == ChangeKind::quorum_lost || kind == ChangeKind::quorum_regained;
+}
+
 [[nodiscard]] constexpr bool is_clock_step(ChangeKind kind) {
   return kind == ChangeKind::clock_put_forward || kind == ChangeKind::clock_put_back;
 }
@@ -112,6 +116,7 @@ struct Change {
   // the state.
   std::vector<std::string> names{};
   std::optional<Duration> lasted{};
+  bool is_at_least = false;  // `lasted` leaves out a time in which the state was unknown
   std::optional<Source> source{};
   std::optional<Failure> failure{};
   std::vector<LinkId> links{};

@@ -79,6 +79,8 @@ struct QuorumHistory {
   std::optional<SteadyTime> lost_since{};  // while not quorate and connected
   std::optional<SteadyTime> last_change{};
   std::optional<bool> last_verdict{};
+  // When the present loss began, unless quorum may have been back unseen since then (loss.h).
+  std::optional<SteadyTime> whole_loss_since{};
   bool operator==(const QuorumHistory&) const = default;
 };
 struct MembershipHistory {

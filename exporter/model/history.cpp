@@ -46,7 +46,12 @@ Timeline::Entries joined(Timeline::Entries entries, const Timeline::Entries& new
 }  // namespace
 
 std::optional<Told> Replay::take(const RecordEntry& entry) {
+  // A loss that its run has not ended has lasted at least until that run last saw it.
+  if (lost_for_ && (is_about(entry, ChangeKind::exporter_started) || entry.boot != boot_)) {
+    run_.end_loss({.lasted = *std::exchange(lost_for_, std::nullopt), .is_at_least = true});
+  }
   follow_clock(entry);
+  follow_loss(entry);
   auto end = end_before(entry);
   if (const auto* const happened = std::get_if<Happened>(&entry.what)) {
     const Told& told = happened->told;
@@ -91,6 +96,7 @@ void Replay::skip() {
   clock_.skip();
   last_.reset();
   stopped_.reset();
+  open_loss_.reset();
   follows_gap_ = true;
 }
 
@@ -114,8 +120,38 @@ void Replay::follow_clock(const RecordEntry& entry) {
   if (last_) {
     last_->stamp.at = moved(last_->stamp.at, news.correction);
   }
+  if (open_loss_) {
+    open_loss_->since = moved(open_loss_->since, news.correction);
+  }
   if (resets_.newest && !is_detected_final_) {
     resets_.newest->detected = moved(resets_.newest->detected, news.correction);
+  }
+}
+
+void Replay::follow_loss(const RecordEntry& entry) {
+  if (std::exchange(boot_, entry.boot) != entry.boot || entry.boot.empty()) {
+    open_loss_.reset();
+  }
+  // A start writes these before it has asked corosync.
+  if (is_head(entry) || is_about(entry, ChangeKind::exporter_started) ||
+      std::holds_alternative<Unreadable>(entry.what)) {
+    return;
+  }
+  const Stamp& stamp = entry.stamp;
+  lost_for_ = stamp.lost_for ? stamp.lost_for : lost_for_;
+  open_loss_.reset();
+  if (stamp.lost_in && stamp.lost_for) {
+    open_loss_ = {.since = moved(stamp.at, -*stamp.lost_for), .ring = *stamp.lost_in};
+  }
+  if (const Change* const change = change_in(entry);
+      change != nullptr && change->kind == ChangeKind::quorum_regained) {
+    lost_for_.reset();
+    if (change->lasted && !change->is_at_least) {
+      const SteadyTime began = on_record_clock(moved(stamp.at, -*change->lasted));
+      if (!Timeline::continue_loss(earlier_runs_, began, change->lasted)) {
+        Timeline::continue_loss(final_, began, change->lasted);
+      }
+    }
   }
 }
 
@@ -146,7 +182,8 @@ History Replay::history() const {
   History history{.resets = resets_,
                   .identity = identity_,
                   .incident = incident_,
-                  .earlier = joined(joined(final_, earlier_runs_), run_.entries())};
+                  .earlier = joined(joined(final_, earlier_runs_), run_.entries()),
+                  .open_loss = open_loss_};
   if (resets_.newest) {
     history.incident.back().reset = *resets_.newest;
   }

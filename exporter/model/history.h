@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "model/boot_clock.h"
+#include "model/loss.h"
 #include "model/record_entry.h"
 #include "model/timeline.h"
 #include "model/trouble.h"
@@ -35,6 +36,7 @@ struct History {
   std::vector<ResetStory> incident{};
   // The newest entries of earlier runs, with their starts and ends; oldest first.
   Timeline::Entries earlier{};
+  std::optional<OpenLoss> open_loss{};  // of the last run, if that was in this boot
 };
 
 // The record of a running exporter, at one moment.
@@ -89,6 +91,7 @@ class Replay {
   };
 
   [[nodiscard]] std::optional<Told> end_before(const RecordEntry& entry) const;
+  void follow_loss(const RecordEntry& entry);
   void take_head(const Resets& resets);
   void take_setup(const Setup& setup);
   void take_reset(const Resets& resets, Trouble::Account before);
@@ -99,6 +102,9 @@ class Replay {
   BootClock clock_;
   BootClock::News clock_news_;
   std::optional<Last> last_;
+  std::string boot_;                  // of the newest entry
+  std::optional<Duration> lost_for_;  // the newest length of a loss that this run has not ended
+  std::optional<OpenLoss> open_loss_;
   std::optional<SteadyTime> stopped_;  // the clean end of the newest run
   Resets resets_;
   std::vector<ResetStory> incident_;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/utf8.h"
+#include "model/loss.h"
 #include "model/view.h"
 
 namespace corosync_exporter::model {
@@ -70,7 +71,10 @@ Stamp stamp_of(const ClusterState& state, SteadyTime now) {
   }
   if (view.quorate() == false) {
     stamp.quorum = QuorumState::lost;
-    stamp.lost_for = loss_so_far(state, now);
+    const Length length = length_of_loss(state, now).value_or(Length{.is_at_least = true});
+    stamp.lost_for = length.lasted;
+    stamp.is_lost_at_least = length.is_at_least;
+    stamp.lost_in = ring_of_loss(state, now);
   } else if (view.quorate() == true && !stamp.unsettled_for) {
     stamp.quorum = QuorumState::held;
   }

@@ -34,7 +34,9 @@ inline constexpr std::array quorum_states{QuorumState::lost, QuorumState::held,
 struct Stamp {
   SystemTime at{};
   QuorumState quorum = QuorumState::unknown;
-  std::optional<Duration> lost_for{};  // while it is lost, as far as observed
+  std::optional<Duration> lost_for{};  // while it is lost (loss.h)
+  bool is_lost_at_least = false;
+  std::optional<RingId> lost_in{};  // see ring_of_loss
   // From a second on. Quorum then does not count as held, whatever corosync last said.
   std::optional<Duration> unsettled_for{};
   bool operator==(const Stamp&) const = default;

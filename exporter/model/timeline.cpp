@@ -66,6 +66,10 @@ bool are_alike(const TimelineEntry& one, const TimelineEntry& other) {
                             [](const Told& a, const Told& b) { return are_alike(a, b); });
 }
 
+bool repeats(const TimelineEntry& earlier, const TimelineEntry& later) {
+  return are_alike(earlier, later) && last_begun(later) - last_begun(earlier) <= repeats_within;
+}
+
 // A damaged record may have any amounts, so the total has a limit.
 template <class Amount>
 void add_to(std::optional<Amount>& total, std::optional<Amount> amount, Amount most) {
@@ -86,6 +90,47 @@ TimelineEntry merged(TimelineEntry earlier, const TimelineEntry& later) {
   }
   earlier.count += later.count;
   return earlier;
+}
+
+// ---- Losses of quorum --------------------------------------------------------------------------
+
+// The changes of quorum in the entry, in their order.
+std::vector<ChangeKind> verdicts_in(const TimelineEntry& entry) {
+  std::vector<ChangeKind> kinds;
+  for (const Told& told : entry.told) {
+    if (is_verdict(told.change.kind)) {
+      kinds.push_back(told.change.kind);
+    }
+  }
+  return kinds;
+}
+
+// Lets `revise` change the newest loss, and keeps that if it returns true.
+template <class Revise>
+bool revise_newest_loss(Timeline::Entries& entries, Revise revise) {
+  const auto entry = std::find_if(entries.rbegin(), entries.rend(), [](const auto& candidate) {
+    return find_told(*candidate, ChangeKind::quorum_lost) != nullptr;
+  });
+  if (entry == entries.rend()) {
+    return false;
+  }
+  TimelineEntry revised = **entry;
+  if (!revise(*std::ranges::find(revised.told, ChangeKind::quorum_lost,
+                                 [](const Told& said) { return said.change.kind; }))) {
+    return false;
+  }
+  *entry = std::make_shared<const TimelineEntry>(std::move(revised));
+  return true;
+}
+
+// Whether all other members have left and joined in one step, as they do for a node that was
+// paused.
+bool was_alone(const std::vector<Change>& changes, const ClusterState& after) {
+  const auto left = std::ranges::find(changes, ChangeKind::nodes_left, &Change::kind);
+  const auto joined = std::ranges::find(changes, ChangeKind::nodes_joined, &Change::kind);
+  return left != changes.end() && joined != changes.end() && after.present &&
+         after.present->membership &&
+         joined->nodes.size() + 1 == after.present->membership->members.size();
 }
 
 }  // namespace
@@ -147,7 +192,7 @@ void Timeline::note(const std::vector<Change>& changes, const ClusterState& afte
   }
   now = std::max(now, newest_word_);
   newest_word_ = now;
-  follow_verdict(changes, now);
+  follow_verdict(changes, after, now);
   follow_silence(after, now);
   for (const Change& change : changes) {
     add(told_of(change, after, now), std::exchange(place, Place::newest_entry));
@@ -156,7 +201,8 @@ void Timeline::note(const std::vector<Change>& changes, const ClusterState& afte
 
 void Timeline::add(Told told, Place place) {
   if (told.change.kind == ChangeKind::quorum_regained) {
-    end_loss(told.change);
+    end_loss({.lasted = told.change.lasted.value_or(Duration{}),
+              .is_at_least = told.change.is_at_least});
   }
   TimelineEntry newest;
   if (place == Place::newest_entry && !entries_.empty() &&
@@ -197,21 +243,57 @@ void Timeline::fold_repetition() {
   if (entries_.empty()) {
     return;
   }
+  if (!verdicts_in(*entries_.back()).empty()) {
+    fold_losses();
+    return;
+  }
   const auto end =
       entries_.rbegin() + static_cast<std::ptrdiff_t>(std::min(entries_.size(), most_alternating));
   const auto before = [end](Entries::reverse_iterator later) {
     const auto found = std::find_if(
         std::next(later), end, [&](const auto& earlier) { return are_alike(*earlier, **later); });
-    const bool soon = found != end && last_begun(**later) - last_begun(**found) <= repeats_within;
-    return soon ? found : end;
+    return found != end && repeats(**found, **later) ? found : end;
   };
   const auto second = before(entries_.rbegin());
   const auto first = second != end ? before(second) : end;
   if (first != end) {
-    *first = std::make_shared<const TimelineEntry>(merged(**first, **second));
-    subjects_ -= subjects_of(**second);
-    entries_.erase(std::next(second).base());
+    fold(static_cast<std::size_t>(entries_.rend() - first) - 1,
+         static_cast<std::size_t>(entries_.rend() - second) - 1);
   }
+}
+
+// The same for a round of entries from a loss to its end. No other change of quorum may lie between
+// the three rounds, or an end would stand before its loss.
+void Timeline::fold_losses() {
+  if (verdicts_in(*entries_.back()).back() != ChangeKind::quorum_regained) {
+    return;
+  }
+  std::vector<std::size_t> found;  // the entries with a change of quorum, newest first
+  std::size_t round = 0;           // how many of them belong to the newest round
+  for (std::size_t back = 1; back <= std::min(entries_.size(), most_alternating); ++back) {
+    if (const auto verdicts = verdicts_in(*entries_[entries_.size() - back]); !verdicts.empty()) {
+      found.push_back(entries_.size() - back);
+      round = round == 0 && verdicts.front() == ChangeKind::quorum_lost ? found.size() : round;
+    }
+  }
+  if (found.size() < 3 * round) {
+    return;
+  }
+  for (std::size_t i = 0; i < 2 * round; ++i) {
+    if (!repeats(*entries_[found[i + round]], *entries_[found[i]])) {
+      return;
+    }
+  }
+  for (std::size_t i = round; i < 2 * round; ++i) {
+    fold(found[i + round], found[i]);
+  }
+}
+
+void Timeline::fold(std::size_t earlier, std::size_t later) {
+  entries_[earlier] =
+      std::make_shared<const TimelineEntry>(merged(*entries_[earlier], *entries_[later]));
+  subjects_ -= subjects_of(*entries_[later]);
+  entries_.erase(entries_.begin() + static_cast<std::ptrdiff_t>(later));
 }
 
 void Timeline::drop_oldest() {
@@ -221,35 +303,33 @@ void Timeline::drop_oldest() {
   }
 }
 
-void Timeline::end_loss(const Change& regained) {
-  const auto entry = std::find_if(entries_.rbegin(), entries_.rend(), [](const auto& candidate) {
-    return find_told(*candidate, ChangeKind::quorum_lost) != nullptr;
+void Timeline::end_loss(Length length) {
+  revise_newest_loss(entries_, [&](Told& loss) {
+    loss.change.is_at_least = length.is_at_least;
+    return !std::exchange(loss.change.lasted, length.lasted);
   });
-  if (entry != entries_.rend()) {
-    TimelineEntry ended = **entry;
-    std::ranges::find(ended.told, ChangeKind::quorum_lost, [](const Told& said) {
-      return said.change.kind;
-    })->change.lasted = regained.lasted;
-    *entry = std::make_shared<const TimelineEntry>(std::move(ended));
-  }
 }
 
-void Timeline::follow_verdict(const std::vector<Change>& changes, SteadyTime now) {
-  bool connected = false;
+bool Timeline::continue_loss(Entries& entries, SteadyTime began, std::optional<Duration> lasted) {
+  constexpr std::chrono::seconds inaccuracy{1};  // of times from two clocks
+  return revise_newest_loss(entries, [&](Told& loss) {
+    loss.change.lasted = lasted;
+    loss.change.is_at_least = false;
+    return loss.at >= began - inaccuracy && loss.at <= began + inaccuracy;
+  });
+}
+
+void Timeline::follow_verdict(const std::vector<Change>& changes, const ClusterState& after,
+                              SteadyTime now) {
+  bool follows_gap = was_alone(changes, after);
+  bool flips = false;
   for (const Change& change : changes) {
-    switch (change.kind) {
-      case ChangeKind::connected:
-        connected = true;
-        verdict_since_ = Since{.at = now};
-        break;
-      case ChangeKind::quorum_lost:
-      case ChangeKind::quorum_regained:
-        // If the verdict differs after a reconnection, it changed at an unknown time in between.
-        verdict_since_ = Since{.at = now, .exact = !connected};
-        break;
-      default:
-        break;
-    }
+    follows_gap |= change.kind == ChangeKind::connected || change.kind == ChangeKind::answers_again;
+    flips |= is_verdict(change.kind);
+  }
+  // If the verdict differs after a gap, it changed at an unknown time in between.
+  if (follows_gap || flips) {
+    verdict_since_ = Since{.at = now, .exact = !follows_gap};
   }
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The newest changes, with their times and the names that the nodes had then. If the same change
 // repeats, as in a crash loop, all but the newest one or two are combined into one entry with a
-// count.
+// count. A loss of quorum is combined only together with its end.
 //
 // The size is limited, whatever corosync announces: entries, nodes and links, and bytes of a name.
 //
@@ -20,6 +20,7 @@
 
 #include "model/changes.h"
 #include "model/cluster_state.h"
+#include "model/loss.h"
 
 namespace corosync_exporter::model {
 
@@ -100,20 +101,28 @@ class Timeline {
   void revise(const Revision& revision) { revise(entries_, revision); }
   [[nodiscard]] bool lacks_names() const;
 
+  // Gives the newest loss of quorum this length, unless it has one.
+  void end_loss(Length length);
+  // For a loss that a later run has continued. If the newest loss in `entries` is the one that
+  // began at `began`, it gets the length `lasted`, or none while it lasts. Returns whether it is.
+  static bool continue_loss(Entries& entries, SteadyTime began, std::optional<Duration> lasted);
+
   [[nodiscard]] SteadyTime begun() const { return begun_; }
 
-  // Since when the current quorum verdict is true. Valid while corosync is up; empty before the
-  // first verdict.
+  // Since when the current quorum verdict is true. It begins again after a time in which the state
+  // was unknown. Valid while corosync is up; empty before the first verdict.
   [[nodiscard]] std::optional<Since> verdict_since() const { return verdict_since_; }
   // Since when corosync has been silent or not connected; if one followed the other, since the
   // first. Empty while corosync is up, and until the silence has been noted.
   [[nodiscard]] std::optional<SteadyTime> unknown_since() const { return unknown_since_; }
 
  private:
-  void follow_verdict(const std::vector<Change>& changes, SteadyTime now);
+  void follow_verdict(const std::vector<Change>& changes, const ClusterState& after,
+                      SteadyTime now);
   void follow_silence(const ClusterState& after, SteadyTime now);
-  void end_loss(const Change& regained);
   void fold_repetition();
+  void fold_losses();
+  void fold(std::size_t earlier, std::size_t later);
   void drop_oldest();
 
   SteadyTime begun_;

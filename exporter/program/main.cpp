@@ -192,6 +192,9 @@ int serve(const Options& options, const Logger& log) {
   watch::Watcher watcher{loop, timing(options), groups(options), log, [&](model::Snapshot fresh) {
                            if (recording) {
                              recording->take(fresh);
+                             if (const auto open = recording->open_loss(fresh.state)) {
+                               watcher.continue_loss(*open);
+                             }
                            }
                            if (auto brief = status::in_brief(fresh.state, current_moment().steady);
                                brief != told && manager.describe(brief)) {

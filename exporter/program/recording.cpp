@@ -70,6 +70,12 @@ void Recording::take(model::Snapshot& fresh) {
   }
 }
 
+std::optional<model::OpenLoss> Recording::open_loss(const model::ClusterState& state) const {
+  const auto history =
+      may_continue_loss(state) ? recorder_.storage(current_moment().steady).history : nullptr;
+  return history ? history->open_loss : std::nullopt;
+}
+
 void Recording::finish() {
   const auto newest = newest_on_clock();
   timer_.cancel();

@@ -8,9 +8,11 @@
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <optional>
 
 #include "base/log.h"
 #include "base/snapshot_cell.h"
+#include "model/loss.h"
 #include "model/record_entry.h"
 #include "model/snapshot.h"
 #include "record/recorder.h"
@@ -29,6 +31,8 @@ class Recording {
   void start(std::function<void()> look_for_step);
   // Takes the news out of the snapshot.
   void take(model::Snapshot& fresh);
+  // The loss of the last run that this state may continue. Empty until the record has been read.
+  [[nodiscard]] std::optional<model::OpenLoss> open_loss(const model::ClusterState& state) const;
   // Ends the run. Then wait for the recorder.
   void finish();
 

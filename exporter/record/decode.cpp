@@ -113,10 +113,18 @@ auto named_in(const Values& all, const std::string& name) {
   return *found;
 }
 
+std::optional<RingId> read_ring(const std::optional<Fields>& ring) {
+  return ring ? std::optional{RingId{.leader = ring->node(),
+                                     .sequence = needed(ring->number("sequence"))}}
+              : std::nullopt;
+}
+
 Stamp read_stamp(const Fields& line) {
   return {.at = line.time("at"),
           .quorum = named_in(quorum_states, line.text("quorum")),
           .lost_for = line.seconds("lost_seconds"),
+          .is_lost_at_least = line.flag("lost_at_least") == true,
+          .lost_in = read_ring(line.object("lost_in")),
           .unsettled_for = line.seconds("unsettled_seconds")};
 }
 
@@ -131,6 +139,7 @@ Happened read_change(const Fields& line, ChangeKind kind, SystemTime at) {
   Told told{.at = on_record_clock(at),
             .change = {.kind = kind,
                        .lasted = line.seconds("seconds"),
+                       .is_at_least = line.flag("at_least") == true,
                        .votes = read_step(line, "from_votes", "to_votes"),
                        .mtu_bytes = read_step(line, "from_bytes", "to_bytes"),
                        .times = line.number("times"),

@@ -35,6 +35,13 @@ void put(Line& line, const char* key, std::optional<Duration> duration) {
 void put_quorum(Line& line, const Stamp& stamp) {
   line["quorum"] = name_of(stamp.quorum);
   put(line, "lost_seconds", stamp.lost_for);
+  if (stamp.is_lost_at_least) {
+    line["lost_at_least"] = true;
+  }
+  if (const auto& ring = stamp.lost_in) {
+    line["lost_in"] = {{"id", static_cast<std::uint32_t>(ring->leader)},
+                       {"sequence", ring->sequence}};
+  }
   put(line, "unsettled_seconds", stamp.unsettled_for);
 }
 
@@ -67,6 +74,9 @@ void put_facts(Line& line, const Happened& happened) {
   }
   put_subjects(line, happened.told);
   put(line, "seconds", change.lasted);
+  if (change.is_at_least) {
+    line["at_least"] = true;
+  }
   put(line, "times", change.times);
   put(line, "sent", change.sent);
   put(line, "ring", change.ring);

@@ -62,7 +62,11 @@ std::string mtu(const Told& told, const char* fell_or_rose) {
 
 // How long it lasted. `often`: the entry combines several changes, and this is their total.
 std::string lasted(const Change& change, bool often) {
-  return duration_text(change.lasted.value_or(Duration::zero())) + (often ? " in total" : "");
+  const std::string text =
+      duration_text(change.lasted.value_or(Duration::zero())) + (often ? " in total" : "");
+  return change.is_at_least
+             ? "at least " + text + ", not counting the time in which the state was unknown"
+             : text;
 }
 
 // " 3 times", or nothing if the sentence says as much. `count`: of the changes that it combines.
@@ -119,7 +123,7 @@ std::string recovery_in_words(const Client& client) {
          ", or has gone";
 }
 
-std::string phrase(const Told& told, std::optional<Duration> loss_so_far, std::uint64_t count) {
+std::string phrase(const Told& told, std::optional<Length> loss_so_far, std::uint64_t count) {
   const bool often = count > 1;
   const Change& change = told.change;
   switch (change.kind) {
@@ -147,7 +151,9 @@ std::string phrase(const Told& told, std::optional<Duration> loss_so_far, std::u
       if (change.lasted) {
         return "quorum lost for " + lasted(change, often);
       }
-      return loss_so_far ? "quorum lost, for " + age_text(*loss_so_far) + " so far" : "quorum lost";
+      return loss_so_far ? "quorum lost, " + for_at_least(loss_so_far->is_at_least) +
+                               age_text(loss_so_far->lasted) + " so far"
+                         : "quorum lost";
     case ChangeKind::quorum_regained:
       return "quorum regained after " + lasted(change, often);
     case ChangeKind::source_failed:
@@ -271,7 +277,7 @@ Weight weight_of(const TimelineEntry& entry) { return weight_of(headline(entry))
 
 std::string in_words(const Told& told) { return phrase(told, std::nullopt, 1); }
 
-std::string sentence(const TimelineEntry& entry, std::optional<Duration> loss_so_far) {
+std::string sentence(const TimelineEntry& entry, std::optional<Length> loss_so_far) {
   const Told& first = headline(entry);
   std::size_t nodes_told = 0;
   for (const Told& told : entry.told) {

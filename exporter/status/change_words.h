@@ -21,6 +21,6 @@ namespace corosync_exporter::status {
 // lost for 4.03 s; node2 and node3 left", or "12 times: node2 left". `loss_so_far`: the duration of
 // a loss of quorum that is not over yet.
 [[nodiscard]] std::string sentence(const model::TimelineEntry& entry,
-                                   std::optional<Duration> loss_so_far = std::nullopt);
+                                   std::optional<model::Length> loss_so_far = std::nullopt);
 
 }  // namespace corosync_exporter::status

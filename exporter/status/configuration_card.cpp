@@ -46,8 +46,8 @@ Html finding_item(const checks::Finding& finding, const std::string& caution) {
   const std::string_view severity = name_of(finding.severity);
   Html html;
   html << "<li class='" << severity << "'>" << icon(severity) << "<div><p class='problem'>"
-       << finding.message << "</p><p class='advice'>" << with_links(advice) << " <code>"
-       << finding.check << "</code>";
+       << finding.message << "</p><p class='advice'>" << with_links(advice) << " <a href='runbook#"
+       << finding.check << "'><code>" << finding.check << "</code></a>";
   if (is_unsafe(finding)) {
     html << " " << what_to_do("CorosyncConfigUnsafe");
   }

@@ -176,7 +176,12 @@ std::string status_json(const Status& status, std::string_view version, std::str
     object["last_verdict"] =
         name_of(*status.last_verdict ? Standing::quorate : Standing::not_quorate);
   }
-  add(object, "loss_so_far_seconds", status.loss_so_far);
+  if (const auto& loss = status.loss_so_far) {
+    object["loss_so_far_seconds"] = value(loss->lasted);
+    if (loss->is_at_least) {
+      object["loss_so_far_at_least"] = true;
+    }
+  }
   object["quorum_losses"] = status.quorum_losses;
   object["quorum_lost_seconds"] = value(status.without_quorum);
   object["cluster"] = cluster(status);

@@ -204,6 +204,8 @@ Html doubt(const Status& status) {
          << (status.verdict == Standing::quorate ? "" : "not ") << "quorate.</p>";
   } else if (status.unsettled_for) {
     html << "<p class='reason'>A new membership is forming.</p>";
+  } else if (may_be_old(status) && status.may_hang) {
+    html << "<p class='reason'>Corosync does not answer. It is busy or hangs.</p>";
   } else if (may_be_old(status)) {
     html << "<p class='reason'>There is no recent proof that the membership works.</p>";
   }
@@ -509,7 +511,8 @@ Html link_of(const LinkView& link) {
     more = "max " + duration_text(*link.latency_max);
   }
   if (link.failures > 0) {
-    more += (more.empty() ? "went down " : ", went down ") + std::to_string(link.failures) + "×";
+    more += (more.empty() ? "went down " : ", went down ") + std::to_string(link.failures) +
+            "× since corosync's start";
   }
   if (link.had_mtu_bytes) {
     more += (more.empty() ? "MTU " : ", MTU ") + std::to_string(*link.mtu_bytes) + ", was " +
@@ -609,7 +612,8 @@ Html nodes(const Status& status) {
     if (status.listed != 0) {
       html << ", " << std::ranges::count_if(status.nodes, &NodeView::configured) << " configured";
     }
-    html << "</p>";
+    html << "; joins and leaves since " << time_element(status.timeline->begun(), status.now)
+         << "</p>";
   }
   const Columns columns{.links = std::ranges::any_of(
                             status.nodes, [](const NodeView& node) { return !node.links.empty(); }),
@@ -689,8 +693,9 @@ Html facts(const Status& status) {
   if (status.ring) {
     figure(html, "Ring", name_of(*status.ring));
   }
-  figure(html, "Quorum losses seen", std::to_string(status.quorum_losses));
-  figure(html, "Time without quorum", duration_text(status.without_quorum));
+  html << "<div><dt>Quorum losses seen since " << time_element(status.timeline->begun(), status.now)
+       << "</dt><dd>" << status.quorum_losses << "</dd></div>";
+  figure(html, "Time seen without quorum since then", duration_text(status.without_quorum));
   if (!status.sources.empty()) {
     html << readings(status);
   }

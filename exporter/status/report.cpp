@@ -22,7 +22,9 @@ std::string quorum_in_words(const Stamp& stamp) {
   const std::string unsettled =
       stamp.unsettled_for ? ", membership unsettled for " + age_text(*stamp.unsettled_for) : "";
   if (stamp.quorum == QuorumState::lost) {
-    return "without quorum" + (stamp.lost_for ? " for " + age_text(*stamp.lost_for) : "") +
+    return "without quorum" +
+           (stamp.lost_for ? " " + for_at_least(stamp.is_lost_at_least) + age_text(*stamp.lost_for)
+                           : "") +
            unsettled;
   }
   return (stamp.quorum == QuorumState::held ? "quorate" : "quorum unknown") + unsettled;

@@ -17,7 +17,10 @@ namespace {
 std::string quorum_before_reset(const Stamp& last) {
   if (last.quorum == QuorumState::lost) {
     return "It had been without quorum" +
-           (last.lost_for ? " for " + duration_text(*last.lost_for) : "") + " by then.";
+           (last.lost_for
+                ? " " + for_at_least(last.is_lost_at_least) + duration_text(*last.lost_for)
+                : "") +
+           " by then.";
   }
   if (last.unsettled_for) {
     return "Its quorum was in doubt: a change of the membership had not ended after " +

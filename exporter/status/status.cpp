@@ -385,6 +385,35 @@ Since unknown_since(const ClusterState& state, const Timeline& timeline) {
   return {.at = silent_since(state), .exact = true};
 }
 
+// A corosync under load may miss a reading, too. But it answers the question that follows on a new
+// connection.
+bool may_hang(const ClusterState& state, SteadyTime now, std::optional<SteadyTime> waiting_since) {
+  constexpr auto patience = 100ms;
+  return state.present && waiting_since && now - *waiting_since >= patience &&
+         state.present->last_word < *waiting_since &&
+         std::ranges::any_of(state.sources,
+                             [](const auto& source) { return source.second.interrupted; });
+}
+
+// Only the first loss of a run may have begun before it.
+void continue_earlier_loss(Status& status) {
+  const auto continues = [&](SteadyTime began, std::optional<Duration> lasted) {
+    return Timeline::continue_loss(status.earlier, on_record_clock(on_clock(status.now, began)),
+                                   lasted);
+  };
+  for (const auto& entry : status.timeline->entries()) {
+    if (const Told* const regained = find_told(*entry, ChangeKind::quorum_regained)) {
+      if (const auto lasted = regained->change.lasted; lasted && !regained->change.is_at_least) {
+        continues(regained->at - *lasted, lasted);
+      }
+      return;
+    }
+  }
+  const auto& loss = status.loss_so_far;
+  status.is_loss_earlier =
+      loss && !loss->is_at_least && continues(status.now.steady - loss->lasted, {});
+}
+
 void judge(Status& status, const View& view, const Timeline& timeline,
            std::optional<SteadyTime> waiting_since) {
   if (!status.up) {
@@ -423,7 +452,8 @@ Status status_of(const Snapshot& snapshot, Moment now, std::optional<SteadyTime>
                 .local_node = state.local_node,
                 .redundant_rings = view.redundant_rings(),
                 .syncing = view.syncing(),
-                .is_settled = view.is_settled(),
+                .is_settled = view.is_settled() && !may_hang(state, now.steady, waiting_since),
+                .may_hang = may_hang(state, now.steady, waiting_since),
                 .unsettled_for = view.unsettled_for(now.steady),
                 .is_overdue = view.is_overdue(now.steady),
                 .waiting_for_all = view.waiting_for_all(),
@@ -447,7 +477,7 @@ Status status_of(const Snapshot& snapshot, Moment now, std::optional<SteadyTime>
     status.members = membership->members.size();
   }
   if (view.has_provider()) {
-    status.loss_so_far = loss_so_far(state, now.steady);
+    status.loss_so_far = length_of_loss(state, now.steady);
   }
   if (const Totem* const totem = view.totem()) {
     status.crypto = totem->settings.crypto;
@@ -464,6 +494,10 @@ void add_storage(Status& status, Storage storage) {
          .message = "The newest events would not survive a reset: " +
                     (storage.up == false ? storage.problem : "the disk does not answer")});
     std::ranges::stable_sort(status.warnings, {}, &Warning::kind);
+  }
+  if (storage.history) {
+    status.earlier = storage.history->earlier;
+    continue_earlier_loss(status);
   }
   status.storage = std::move(storage);
 }

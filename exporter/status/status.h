@@ -12,12 +12,14 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "checks/review.h"
 #include "model/cluster_state.h"
 #include "model/foretell.h"
 #include "model/history.h"
+#include "model/loss.h"
 #include "model/snapshot.h"
 #include "model/timeline.h"
 #include "model/view.h"
@@ -144,7 +146,7 @@ struct Status {
   std::optional<model::Failure> failure{};  // the failed call behind the reason
   std::optional<model::Since> since{};
   std::optional<bool> last_verdict{};  // whether this node was quorate at the last verdict
-  std::optional<Duration> loss_so_far{};
+  std::optional<model::Length> loss_so_far{};
 
   std::optional<model::ClusterInfo> info{};
   std::optional<model::Crypto> crypto{};
@@ -153,6 +155,7 @@ struct Status {
   model::RedundantRings redundant_rings{};
   std::optional<bool> syncing{};
   bool is_settled = false;  // verdict and members are proven to hold (model/settlement.h)
+  bool may_hang = false;    // corosync has missed a reading, and does not answer now; never settled
   std::optional<Duration> unsettled_for{};
   bool is_overdue = false;  // for longer than an ordinary change of the membership
   std::optional<std::size_t> members{};
@@ -168,6 +171,9 @@ struct Status {
   std::uint64_t quorum_losses = 0;
   Duration without_quorum{};
   std::optional<model::Storage> storage{};  // empty if nothing is stored
+  // The entries of earlier runs, with what this run knows of a loss that began there.
+  model::Timeline::Entries earlier{};
+  bool is_loss_earlier = false;  // the present one
 };
 
 // `waiting_since`: of the current call to corosync, if there is one.
@@ -182,21 +188,28 @@ void add_storage(Status& status, model::Storage storage);
 // Null if nothing is stored, or the record has not been read.
 [[nodiscard]] const model::History* history_of(const Status& status);
 
-// Calls `tell` for each entry of the timeline, newest first. The second argument is the duration of
-// the loss of quorum in this entry, if that loss is not over yet.
+// Calls `tell` for each entry, newest first. The second argument is the length of the loss of
+// quorum in this entry, if that loss is not over yet.
+template <class Tell>
+void for_each_newest_first(const model::Timeline::Entries& entries,
+                           std::optional<model::Length> loss_so_far, Tell tell) {
+  std::for_each(entries.rbegin(), entries.rend(), [&](const auto& entry) {
+    const bool lost = find_told(*entry, model::ChangeKind::quorum_lost) != nullptr;
+    tell(*entry, lost ? std::exchange(loss_so_far, std::nullopt) : std::nullopt);
+  });
+}
+
+// The same for the entries of this run.
 template <class Tell>
 void for_each_newest_first(const Status& status, Tell tell) {
-  auto loss_so_far = status.loss_so_far;
-  const auto& entries = status.timeline->entries();
-  std::for_each(entries.rbegin(), entries.rend(), [&](const auto& entry) {
-    const bool lost = std::ranges::any_of(entry->told, [](const model::Told& told) {
-      return told.change.kind == model::ChangeKind::quorum_lost;
-    });
-    tell(*entry, lost ? loss_so_far : std::nullopt);
-    if (lost) {
-      loss_so_far.reset();  // earlier losses are over
-    }
-  });
+  for_each_newest_first(status.timeline->entries(), status.loss_so_far, tell);
+}
+
+// The same for those of earlier runs.
+template <class Tell>
+void for_each_earlier(const Status& status, Tell tell) {
+  for_each_newest_first(status.earlier, status.is_loss_earlier ? status.loss_so_far : std::nullopt,
+                        tell);
 }
 
 // Whether quorum is lost if any member fails.

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "status/timeline_card.h"
 
-#include <algorithm>
-
 #include "status/change_words.h"
 #include "status/elements.h"
+#include "status/words.h"
 
 namespace corosync_exporter::status {
 
@@ -15,7 +14,7 @@ namespace {
 constexpr std::size_t entries_in_sight = 12;  // the others are folded
 
 // `now`: on the clock that the entry's times are on.
-Html timeline_entry(const TimelineEntry& entry, Moment now, std::optional<Duration> loss_so_far) {
+Html timeline_entry(const TimelineEntry& entry, Moment now, std::optional<Length> loss_so_far) {
   const Told& first = headline(entry);
   const SteadyTime at = entry.count > 1 ? first.last : first.at;
   const std::string_view weight = name_of(weight_of(entry));
@@ -23,7 +22,8 @@ Html timeline_entry(const TimelineEntry& entry, Moment now, std::optional<Durati
   html << "<li class='" << weight << "'>" << time_element(first.at, now) << icon(weight)
        << "<span class='what'>" << sentence(entry) << "</span><span class='ago'>";
   if (loss_so_far) {
-    html << "for " << age_element(now.steady - *loss_so_far, now) << " so far";
+    html << for_at_least(loss_so_far->is_at_least)
+         << age_element(now.steady - loss_so_far->lasted, now) << " so far";
   } else if (entry.count > 1) {
     html << "last " << time_element(at, now) << ", " << age_element(at, now) << " ago";
   } else {
@@ -42,15 +42,13 @@ Html timeline_card(const Status& status) {
   const auto show = [&](const Html& item) {
     (count++ < entries_in_sight ? newest : older) << item;
   };
-  for_each_newest_first(status, [&](const TimelineEntry& entry, std::optional<Duration> so_far) {
+  for_each_newest_first(status, [&](const TimelineEntry& entry, std::optional<Length> so_far) {
     show(timeline_entry(entry, status.now, so_far));
   });
-  const History* const history = history_of(status);
-  if (history != nullptr) {
-    const Moment now{.steady = on_record_clock(status.now.system), .system = status.now.system};
-    std::for_each(history->earlier.rbegin(), history->earlier.rend(),
-                  [&](const auto& entry) { show(timeline_entry(*entry, now, std::nullopt)); });
-  }
+  const Moment now{.steady = on_record_clock(status.now.system), .system = status.now.system};
+  for_each_earlier(status, [&](const TimelineEntry& entry, std::optional<Length> so_far) {
+    show(timeline_entry(entry, now, so_far));
+  });
   Html html;
   html << "<section class='timeline card'><h2>Events</h2><ol>" << newest << "</ol>";
   if (count > entries_in_sight) {
@@ -59,7 +57,7 @@ Html timeline_card(const Status& status) {
   }
   html << "<p class='begun'>" << (count == 0 ? "Nothing yet. " : "") << "Watching since "
        << time_element(status.timeline->begun(), status.now);
-  if (history != nullptr) {
+  if (history_of(status) != nullptr) {
     html << ". <a class='act' href='api/v1/report'>Report of the whole record</a>";
   }
   html << "</p></section>";

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "status/timeline_json.h"
 
-#include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
@@ -36,6 +35,9 @@ Json event(const Told& told, Moment now) {
     object["more"] = told.more;
   }
   add(object, is_clock_step(change.kind) ? "step_seconds" : "lasted_seconds", change.lasted);
+  if (change.is_at_least) {
+    object["at_least"] = true;
+  }
   if (change.votes) {
     object["from_votes"] = change.votes->first;
     object["to_votes"] = change.votes->second;
@@ -67,7 +69,7 @@ Json event(const Told& told, Moment now) {
   return object;
 }
 
-Json entry(const TimelineEntry& entry, std::optional<Duration> loss_so_far, Moment now) {
+Json entry(const TimelineEntry& entry, std::optional<Length> loss_so_far, Moment now) {
   const Told& first = headline(entry);
   Json object{{"number", entry.number},
               {"at", value(first.at, now)},
@@ -99,6 +101,9 @@ Json reset_object(const ResetStory& story) {
               {"detected", value(story.reset.detected)},
               {"quorum", name_of(last.quorum)}};
   add(object, "lost_seconds", last.lost_for);
+  if (last.is_lost_at_least) {
+    object["lost_at_least"] = true;
+  }
   add(object, "unsettled_seconds", last.unsettled_for);
   if (story.reset.by_watchdog) {
     object["by_watchdog"] = true;
@@ -123,18 +128,13 @@ void add_history(Json& answer, const History& history) {
     }
     answer["last_reset"] = std::move(reset);
   }
-  Json earlier = Json::array();
-  std::for_each(history.earlier.rbegin(), history.earlier.rend(), [&](const auto& one) {
-    earlier.push_back(entry(*one, std::nullopt, record_clock));
-  });
-  answer["earlier_changes"] = std::move(earlier);
 }
 
 }  // namespace
 
 void add_timeline(Json& answer, const Status& status) {
   answer["changes"] = Json::array();
-  for_each_newest_first(status, [&](const TimelineEntry& one, std::optional<Duration> so_far) {
+  for_each_newest_first(status, [&](const TimelineEntry& one, std::optional<Length> so_far) {
     answer["changes"].push_back(entry(one, so_far, status.now));
   });
   if (status.storage) {
@@ -142,6 +142,10 @@ void add_timeline(Json& answer, const Status& status) {
   }
   if (const History* const history = history_of(status)) {
     add_history(answer, *history);
+    answer["earlier_changes"] = Json::array();
+    for_each_earlier(status, [&](const TimelineEntry& one, std::optional<Length> so_far) {
+      answer["earlier_changes"].push_back(entry(one, so_far, record_clock));
+    });
   }
 }
 

@@ -117,6 +117,8 @@ std::string duration_text(Duration duration) {
   return two_units(std::chrono::round<std::chrono::seconds>(duration).count());
 }
 
+std::string for_at_least(bool is_at_least) { return is_at_least ? "for at least " : "for "; }
+
 std::string age_text(Duration age) {
   return two_units(
       std::max<std::int64_t>(0, std::chrono::duration_cast<std::chrono::seconds>(age).count()));

@@ -16,6 +16,9 @@ namespace corosync_exporter::status {
 // The time since something, in whole seconds: "4 s", "12 min 5 s", "3 h 20 min", "2 d 4 h".
 [[nodiscard]] std::string age_text(Duration age);
 
+// "for " or "for at least ", before a length.
+[[nodiscard]] std::string for_at_least(bool is_at_least);
+
 // "1 vote", "2 votes"
 [[nodiscard]] std::string counted(std::uint64_t count, const std::string& one);
 

@@ -146,8 +146,10 @@ void log_change(const Logger& log, const Change& change, const ClusterState& now
     case ChangeKind::quorum_lost:
       return log.warn("quorum lost", {{"members", member_count(now)}});
     case ChangeKind::quorum_regained:
-      return log.info("quorum regained", {{"members", member_count(now)},
-                                          {"lost_seconds", in_seconds(*change.lasted)}});
+      return log.info("quorum regained",
+                      {{"members", member_count(now)},
+                       {change.is_at_least ? "lost_at_least_seconds" : "lost_seconds",
+                        in_seconds(*change.lasted)}});
     case ChangeKind::source_failed:
       return log.warn("reading failed", {{"source", name_of(*change.source)},
                                          {"call", change.failure->call},
@@ -203,7 +205,9 @@ void log_change(const Logger& log, const Change& change, const ClusterState& now
           "corosync does not complete a change of the membership, so its quorum is in doubt",
           {{"seconds", in_seconds(*change.lasted)}});
     case ChangeKind::membership_settled:
-      return log.info("the membership has settled", {{"seconds", in_seconds(*change.lasted)}});
+      return log.info(
+          "the membership has settled",
+          {{change.is_at_least ? "at_least_seconds" : "seconds", in_seconds(*change.lasted)}});
     case ChangeKind::network_fault:
       return log.warn("corosync suspects a firewall or the network interface");
     case ChangeKind::network_fault_over:

@@ -15,6 +15,7 @@
 #include "model/changes.h"
 #include "model/cluster_state.h"
 #include "model/events.h"
+#include "model/loss.h"
 #include "model/snapshot.h"
 #include "model/symptoms.h"
 #include "model/timeline.h"
@@ -38,6 +39,8 @@ class Chronicle {
   // set. Only this confirms a silence, so call it when corosync has had time to answer.
   void look_at_clocks(Moment now);
   void look_for_step(Moment now);  // only the latter
+
+  void continue_loss(const model::OpenLoss& open) { model::continue_loss(state_, open); }
 
   void publish();
 

@@ -14,10 +14,6 @@ constexpr std::chrono::seconds verdict_follows{1};
 // Links and totem are read after each new ring, and at each poll.
 constexpr std::chrono::seconds readings_follow{10};
 
-bool is_verdict(ChangeKind kind) {
-  return kind == ChangeKind::quorum_lost || kind == ChangeKind::quorum_regained;
-}
-
 // The first reading after a new ring reports these, `departure_observed` last.
 bool explains_a_departure(ChangeKind kind) {
   return kind == ChangeKind::token_lost || kind == ChangeKind::consensus_timed_out ||

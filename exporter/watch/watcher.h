@@ -39,6 +39,9 @@ class Watcher {
   // Notices at once whether the system clock was set, and publishes.
   void look_for_step();
 
+  // See model/loss.h. The next snapshot shows it.
+  void continue_loss(const model::OpenLoss& open) { chronicle_.continue_loss(open); }
+
   // The current call to corosync; if there are two, the one that has waited for longer.
   [[nodiscard]] std::optional<Calls::Waiting> waiting() const;
 

@@ -8,6 +8,7 @@ add_unit_tests(record_tests THREADS
     format_test.cpp
     history_test.cpp
     incident_test.cpp
+    loss_test.cpp
     recorder_test.cpp
     sampler_test.cpp
     shown_test.cpp

@@ -175,12 +175,12 @@ TEST(ChangesTest, ARegainIsReportedWithTheDurationOfTheLoss) {
             (Changes{{.kind = ChangeKind::quorum_regained, .lasted = 70ms}}));
 }
 
-TEST(ChangesTest, OnlyTheObservedDurationCountsAfterAReconnection) {
+TEST(ChangesTest, TheTimeInWhichCorosyncWasDownBelongsToTheLoss) {
   Story story = three_quorate();
   story.verdict(false, ring(1, 12)).wait(2s).disconnect().wait(1h).connect();
   story.node_list({.ring = ring(1, 12), .members = ids({1, 2, 3})}).verdict(false, ring(1, 12));
   EXPECT_EQ(changes_of(story, QuorumNotified{.quorate = true, .ring = ring(1, 12)}, 1s),
-            (Changes{{.kind = ChangeKind::quorum_regained, .lasted = 3s}}));
+            (Changes{{.kind = ChangeKind::quorum_regained, .lasted = 1h + 3s}}));
 }
 
 TEST(ChangesTest, AnUnchangedVerdictIsNotReported) {

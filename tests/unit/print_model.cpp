@@ -272,7 +272,8 @@ void PrintTo(const QuorumHistory& history, std::ostream* out) {
   *out << "{changes " << history.changes << " losses " << history.losses << " lost "
        << text(history.lost) << " last_loss " << text(history.last_loss) << " lost_since "
        << text(history.lost_since) << " last_change " << text(history.last_change)
-       << " last_verdict " << text(history.last_verdict) << "}";
+       << " last_verdict " << text(history.last_verdict) << " whole_loss_since "
+       << text(history.whole_loss_since) << "}";
 }
 
 void PrintTo(const MembershipHistory& history, std::ostream* out) {
@@ -320,10 +321,11 @@ void PrintTo(ChangeKind kind, std::ostream* out) { *out << name_of(kind); }
 
 void PrintTo(const Change& change, std::ostream* out) {
   *out << text(change.kind) << "{nodes " << text(change.nodes) << " names " << text(change.names)
-       << " lasted " << text(change.lasted) << " source " << text(change.source) << " failure "
-       << text(change.failure) << " links " << text(change.links) << " votes " << text(change.votes)
-       << " mtu_bytes " << text(change.mtu_bytes) << " times " << text(change.times) << " sent "
-       << text(change.sent) << " ring " << text(change.ring);
+       << " lasted " << text(change.lasted) << " is_at_least " << change.is_at_least << " source "
+       << text(change.source) << " failure " << text(change.failure) << " links "
+       << text(change.links) << " votes " << text(change.votes) << " mtu_bytes "
+       << text(change.mtu_bytes) << " times " << text(change.times) << " sent " << text(change.sent)
+       << " ring " << text(change.ring);
   if (const auto& signs = change.signs) {
     *out << " links_down " << text(signs->links_down) << " token_lost " << signs->token_lost
          << " consensus_timed_out " << signs->consensus_timed_out;

@@ -44,6 +44,7 @@ std::ostream& operator<<(std::ostream& out, const Course& course) {
 ClusterState as_far_as_computed(ClusterState state) {
   state.down_since.reset();
   state.quorum_due_at.reset();
+  state.quorum.whole_loss_since.reset();
   if (state.present) {
     state.present->settlement = {};
     state.present->retransmits = {};

@@ -85,12 +85,16 @@ inline void add_configuration(std::vector<Change>& changes, const ClusterState& 
   }
 }
 
-inline void add_quorum(std::vector<Change>& changes, const QuorumHistory& before,
+inline void add_quorum(std::vector<Change>& changes, const ClusterState& before,
                        const QuorumHistory& after) {
-  if (after.losses > before.losses) {
+  if (after.losses > before.quorum.losses) {
     changes.push_back({.kind = ChangeKind::quorum_lost});
-  } else if (after.changes > before.changes) {
-    changes.push_back({.kind = ChangeKind::quorum_regained, .lasted = after.last_loss});
+  } else if (after.changes > before.quorum.changes) {
+    const auto since = before.present->verdict ? before.quorum.whole_loss_since : std::nullopt;
+    changes.push_back(
+        {.kind = ChangeKind::quorum_regained,
+         .lasted = since ? std::max<Duration>(*after.last_change - *since, {}) : after.last_loss,
+         .is_at_least = !since});
   }
 }
 
@@ -212,7 +216,7 @@ inline std::vector<Change> differences(const ClusterState& before, const Cluster
   reference::add_connection(changes, before, after);
   reference::add_membership(changes, before, after);
   reference::add_configuration(changes, before, after);
-  reference::add_quorum(changes, before.quorum, after.quorum);
+  reference::add_quorum(changes, before, after.quorum);
   reference::add_sources(changes, before, after);
   reference::add_readings(changes, before, after);
   return changes;

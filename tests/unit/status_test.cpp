@@ -34,6 +34,21 @@ std::vector<std::string> kinds(const Story& story) {
 
 using Kinds = std::vector<std::string>;
 
+TEST(StatusTest, QuorumIsUnconfirmedWhileCorosyncMissesAReadingAndTheNextQuestion) {
+  const auto is_settled = [](const Story& story, Duration waited) {
+    return status_of({.state = story.state(),
+                      .timeline = std::make_shared<const Timeline>(story.timeline())},
+                     story.now(), story.now().steady - waited)
+        .is_settled;
+  };
+  const Story frozen = quorate().wait(4s).then(ReadingInterrupted{.source = Source::votequorum});
+  EXPECT_FALSE(is_settled(frozen, 200ms));
+  EXPECT_TRUE(is_settled(frozen, 5ms)) << "a question takes some time";
+  EXPECT_TRUE(is_settled(quorate(), 200ms)) << "no reading was missed";
+  EXPECT_TRUE(is_settled(busy(5s), 1s)) << "it has answered another question since";
+  EXPECT_TRUE(status(busy(5s)).is_settled);
+}
+
 TEST(StatusTest, WithoutANodeListANodeThatLeftIsMissing) {
   const ConfigurationRead seen = configuration({{id(1), {.name = "10.0.0.1"}},
                                                 {id(2), {.name = "10.0.0.2"}},
@@ -342,11 +357,11 @@ TEST(StatusTest, AFailedReloadIsAWarning) {
 TEST(StatusTest, OnlyTheNewestLossCanStillLast) {
   Story story = quorate();
   story.verdict(false, ring(1, 16)).wait(3s);
-  std::vector<std::optional<Duration>> told;
+  std::vector<std::optional<Length>> told;
   for_each_newest_first(
       status(story), [&](const TimelineEntry& /*entry*/, auto so_far) { told.push_back(so_far); });
   ASSERT_GE(told.size(), 3);
-  EXPECT_EQ(told[0], 3s);
+  EXPECT_EQ(told[0], Length{.lasted = 3s});
   EXPECT_EQ(std::count_if(told.begin(), told.end(),
                           [](const auto& so_far) { return so_far.has_value(); }),
             1);

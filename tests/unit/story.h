@@ -101,6 +101,10 @@ class Story {
         .then(RingActivityRead{{.tokens = ++tokens_}});
   }
 
+  Story& continue_loss(const OpenLoss& open) {
+    model::continue_loss(state_, open);
+    return *this;
+  }
   Story& connect(bool has_provider = true) { return then(Connected{.has_provider = has_provider}); }
   Story& disconnect() {
     return then(Disconnected{.failure = failure("quorum_dispatch", "CS_ERR_LIBRARY")});

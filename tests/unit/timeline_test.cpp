@@ -185,6 +185,23 @@ TEST(TimelineTest, TheStartOfTheVerdictIsExactIfItWasObserved) {
   EXPECT_EQ(story.timeline().verdict_since(), (Since{.at = back_at, .exact = false}));
 }
 
+TEST(TimelineTest, TheVerdictBeginsAgainAfterASilence) {
+  Story story = linked_and_quorate().wait(25s).then(links(true, true));
+  EXPECT_EQ(story.timeline().verdict_since(), (Since{.at = story.now().steady, .exact = false}));
+}
+
+TEST(TimelineTest, TheVerdictBeginsAgainOnlyIfAllOthersHaveLeftAndJoined) {
+  Story story = linked_and_quorate();
+  const auto before = story.timeline().verdict_since();
+  const auto again = [](std::uint64_t sequence, const std::vector<NodeId>& nodes) {
+    return NodeListNotified{
+        .ring = ring(1, sequence), .members = ids({1, 2, 3}), .joined = nodes, .left = nodes};
+  };
+  EXPECT_EQ(story.then(again(12, ids({3}))).timeline().verdict_since(), before);
+  EXPECT_EQ(story.then(again(16, ids({2, 3}))).timeline().verdict_since(),
+            (Since{.at = story.now().steady, .exact = false}));
+}
+
 TEST(TimelineTest, SilenceBeginsAtStaleAfterEvenIfItIsNoticedLater) {
   Story story = linked_and_quorate();
   const SteadyTime last_heard = story.now().steady - 10s;
@@ -363,6 +380,7 @@ TEST(TimelineTest, FromTheThirdRepetitionEarlierOnesAreCombined) {
   EXPECT_EQ(kinds(story), (Kinds{{connected},
                                  {quorum_lost},
                                  {quorum_regained},
+                                 {quorum_lost},
                                  {quorum_regained},
                                  {quorum_lost},
                                  {quorum_regained}}))
@@ -384,6 +402,26 @@ TEST(TimelineTest, FromTheThirdRepetitionEarlierOnesAreCombined) {
   EXPECT_EQ(newest.count, 1);
   EXPECT_EQ(newest.told[0].at, lost_at[4]);
   EXPECT_EQ(newest.told[0].change.lasted, 5s);
+}
+
+TEST(TimelineTest, ReturnsAreNotCombinedWithoutTheirLosses) {
+  Story story = linked_and_quorate();
+  for (std::uint32_t i = 1; i <= 5; ++i) {
+    const RingId alone = ring(1, 8 + 4 * i);
+    story.then(formed(alone, ids({1 + i}))).verdict(false, alone).wait(2s);
+    story.verdict(true, alone).wait(10s);
+  }
+  story.then(VotesRead{{.expected = 3}}).then(VotesRead{{.expected = 4}});
+  EXPECT_EQ(std::ranges::count(all_of(story), 1, &TimelineEntry::count), 1 + 5 * 2 + 1);
+}
+
+TEST(TimelineTest, ALossThatEndsWithinItsEntryIsCombinedToo) {
+  Story story = linked_and_quorate();
+  for (std::uint32_t i = 1; i <= 5; ++i) {
+    const RingId next = ring(1, 8 + 4 * i);
+    story.then(formed(next, ids({2}))).verdict(false, next).verdict(true, next).wait(10s);
+  }
+  EXPECT_EQ(story.timeline().entries()[1]->count, 3);
 }
 
 TEST(TimelineTest, OnlySimilarEntriesAreCombined) {

@@ -274,8 +274,8 @@ TEST_F(WatcherTest, ManyRepeatedChangesAreCombinedInTheTimeline) {
   ASSERT_TRUE(run_until([&] { return state_.quorum.changes == flips; }));
   const auto& entries = timeline_->entries();
   EXPECT_GT(entries.back()->number, flips);
-  EXPECT_LE(entries.size(), 6U)
-      << "connected; of lost and regained the newest, and all before that";
+  EXPECT_EQ(entries.size(), 7U)
+      << "connected; the newest two losses and returns, and all before them";
   std::uint64_t told = 0;
   for (const auto& entry : entries) {
     told += entry->count;

@@ -311,7 +311,7 @@ TEST(WordsTest, AnEntryBeginsWithTheMostSevereChange) {
   };
   EXPECT_EQ(sentence(entry({left(), lost(4034ms)})),
             "Quorum lost for 4.03 s; node2 and node 3 left");
-  EXPECT_EQ(sentence(entry({left(), lost(std::nullopt)}), 12s),
+  EXPECT_EQ(sentence(entry({left(), lost(std::nullopt)}), Length{.lasted = 12s}),
             "Quorum lost, for 12 s so far; node2 and node 3 left");
   EXPECT_EQ(sentence(entry({left(), lost(std::nullopt)})), "Quorum lost; node2 and node 3 left");
   EXPECT_EQ(headline(entry({left(), lost(std::nullopt)})).at, SteadyTime{5s});

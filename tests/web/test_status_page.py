@@ -67,6 +67,9 @@ class StatusPageTest(PageCase):
         self.assertAlmostEqual(float(lasted[1]), exporter.status()['quorum_lost_seconds'],
                                delta=0.01)
         self.assertIn('Quorum regained after', told)
+        begun = self.browser.text('.begun time')
+        self.assertIn(f'Quorum losses seen since {begun}\n1\n', self.browser.text('.facts'))
+        self.assertIn(f'joins and leaves since {begun}', self.browser.text('.nodes'))
         self.shot('quorate-again')
         self.assert_no_fault()
 
@@ -83,6 +86,20 @@ class StatusPageTest(PageCase):
         self.shot('corosync-killed-dark')
         self.assert_no_fault()
 
+    def test_it_is_not_green_once_it_says_that_corosync_may_hang(self):
+        exporter = self.start_connected_exporter(1, '--corosync.stale-after=5m')
+        self.open(exporter)
+        self.lab.freeze(1, wait=False)
+        self.wait_for_page(lambda: 'busy or hangs' in self.browser.text('.nodes'), 'has the doubt',
+                           case.READ_SECONDS + FOLLOW_SECONDS)
+        self.wait_for_page(lambda: self.browser.title().startswith('? Quorate, unconfirmed'), 'has it in the title')
+        self.assertEqual(self.verdict(), 'QUORATE, UNCONFIRMED')
+        self.assertIn('Corosync does not answer', self.browser.text('.verdict'))
+        self.shot('corosync-frozen')
+        self.lab.thaw(1)
+        self.wait_for_page(lambda: self.verdict() == 'QUORATE', 'is green again', case.RETURN_SECONDS)
+        self.assert_no_fault()
+
     def test_it_shows_that_the_exporter_does_not_answer(self):
         exporter = self.start_connected_exporter(1)
         self.open(exporter)
@@ -91,6 +108,7 @@ class StatusPageTest(PageCase):
         self.wait_for_page(lambda: 'No answer from the exporter.' in self.browser.text(),
                            'says that it is out of date', seconds=8)
         self.assertTrue(self.browser.title().startswith('(old) '))
+        self.assertRegex(self.browser.text('#old'), r'the state at (\d{4}-\d\d-\d\d )?\d\d:\d\d:\d\d\.\d{3}\.')
         self.assertLess(float(self.browser.evaluate(
             'getComputedStyle(document.querySelector("main")).opacity')), 1)
         self.shot('exporter-stopped')
@@ -160,17 +178,19 @@ class StatusPageTest(PageCase):
         self.assert_no_fault()
 
     def set_hidden(self, hidden):
-        self.browser.evaluate(f'''(() => {{
+        """Returns what the page says about its age before any answer can arrive."""
+        return self.browser.evaluate(f'''(() => {{
             const value = {json.dumps(hidden)};
             Object.defineProperty(document, "hidden", {{value, configurable: true}});
             document.dispatchEvent(new Event("visibilitychange"));
+            return [document.title.startsWith("(old) "), document.getElementById("renewal").textContent];
         }})()''')
 
-    def test_it_sends_no_requests_while_it_is_hidden(self):
+    def test_it_sends_no_requests_while_it_is_hidden_and_says_that_it_is_old(self):
         exporter = self.start_connected_exporter(1)
         self.open(exporter)
         self.wait_for_page(lambda: self.asked()[0] > 0, 'sends a request')
-        self.set_hidden(True)
+        self.assertEqual(self.set_hidden(True), [True, 'Not updated'])
         asked = self.asked()[0]
         self.lab.cut(1)
         wait_until(lambda: exporter.status()['verdict'] == 'not_quorate', case.NOTICE_SECONDS,
@@ -178,8 +198,10 @@ class StatusPageTest(PageCase):
         for _ in every(0.5, QUIET_SECONDS):
             self.assertEqual(self.verdict(), 'QUORATE')
             self.assertLessEqual(self.asked()[0], asked + 1, 'only one request may have been in progress')
-        self.set_hidden(False)
-        self.wait_for_page(lambda: self.verdict() == 'NOT QUORATE', 'is updated')
+            self.assertTrue(self.browser.title().startswith('(old) '))
+        self.assertEqual(self.set_hidden(False), [True, 'Not updated'])
+        self.wait_for_page(lambda: self.browser.title().startswith('✕ Not quorate'), 'is updated')
+        self.assertEqual((self.verdict(), self.browser.text('#renewal')), ('NOT QUORATE', 'Live'))
         self.assert_no_fault()
 
     def test_it_reloads_if_it_needs_a_password(self):
@@ -208,6 +230,8 @@ class StatusPageTest(PageCase):
             self.open(exporter, width=390, height=844, dark=dark)
             self.assertLessEqual(
                 self.browser.evaluate('document.documentElement.scrollWidth'), 390)
+            self.assertTrue(self.browser.evaluate(
+                'document.querySelector(".nodes").offsetTop < document.querySelector(".timeline").offsetTop'))
             self.shot('phone-dark' if dark else 'phone')
         self.assert_no_fault()
 
@@ -246,6 +270,9 @@ class RunbookTest(PageCase):
                 self.open_runbook(exporter, width=width, height=height, dark=dark)
                 self.assertLessEqual(
                     self.browser.evaluate('document.documentElement.scrollWidth'), width)
+                lines = self.browser.text('pre').strip().splitlines()
+                self.assertEqual(self.browser.evaluate('''new Set([...document.querySelector("pre code")
+                    .getClientRects()].map(({top}) => top)).size'''), len(lines), 'a line of the commands wraps')
                 background = self.browser.evaluate('getComputedStyle(document.body).backgroundColor')
                 self.assertEqual(background, 'rgb(15, 19, 23)' if dark else 'rgb(243, 245, 247)')
                 # A picture of all 18,000 lines of pixels takes seconds.
