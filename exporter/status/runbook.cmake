@@ -1,21 +1,18 @@
 # Converts docs/runbook.md to HTML for the page /runbook: RUNBOOK_HTML. The explanations of docs/checks.md are its
-# last section. Each section gets an anchor. A list of contents links to the sections, and so does each mention of an
-# alert. Links to other documents become plain text, because the exporter does not serve these documents.
+# last section. Each section and each check gets an anchor. A list of contents links to the sections, and so does each mention of an
+# alert. The exporter serves no other documents, so a link to one becomes its text and its file in the package.
 #
 # As a script, it writes the page for the site of deploy/repository: cmake -DPAGE=FILE -P runbook.cmake
 find_program(CMARK cmark REQUIRED)
 
-# From the warnings on, and one level lower. cmark cannot convert the table before them.
+# Without its title, and one level lower.
 function(read_checks document result)
   execute_process(COMMAND ${CMARK} ${document} OUTPUT_VARIABLE html COMMAND_ERROR_IS_FATAL ANY)
-  string(FIND "${html}" "<h2>Warnings</h2>" first)
-  if(first EQUAL -1)
-    message(FATAL_ERROR "${document} has no section Warnings, which the runbook needs")
-  endif()
-  string(SUBSTRING "${html}" ${first} -1 html)
-  string(REGEX REPLACE "(</?h)3>" "\\14>" html "${html}")
+  string(REGEX REPLACE "<h1>[^<]*</h1>" "<h1>Checks</h1>" html "${html}")
+  string(REGEX REPLACE "<h3>([a-z_]+)</h3>" "<h4 id=\"\\1\">\\1</h4>" html "${html}")
   string(REGEX REPLACE "(</?h)2>" "\\13>" html "${html}")
-  set(${result} "<h2>Checks</h2>\n${html}" PARENT_SCOPE)
+  string(REGEX REPLACE "(</?h)1>" "\\12>" html "${html}")
+  set(${result} "${html}" PARENT_SCOPE)
 endfunction()
 
 function(read_runbook docs result)
@@ -24,10 +21,12 @@ function(read_runbook docs result)
   string(APPEND html "${checks}")
   string(REGEX MATCHALL "<h2>[A-Za-z]+</h2>" headings "${html}")
   string(REPLACE ">checks.md</a>" ">The last section</a>" html "${html}")
-  string(REGEX REPLACE "<a href=\"checks.md[^\"]*\">" "<a :checks>" html "${html}") # the colon keeps a link
-  string(REGEX REPLACE "<a href=\"(runbook.md)?#([a-z]+)\">" "<a :\\2>" html "${html}")
-  string(REGEX REPLACE "<a href=\"[^\":]*\">([^<]*|<code>[^<]*</code>)</a>" "\\1" html "${html}")
-  string(REGEX REPLACE "<a :([a-z]+)>" "<a href=\"#\\1\">" html "${html}")
+  string(REPLACE "<a href=\"checks.md\">" "<a :checks>" html "${html}") # the colon keeps a link
+  string(REGEX REPLACE "<a href=\"(runbook.md|checks.md)?#([a-z_]+)\">" "<a :\\2>" html "${html}")
+  string(REGEX REPLACE "<a href=\"([^\":#]*)[^\":]*\">([^<]*|<code>[^<]*</code>)</a>"
+    "\\2 (see <code>/usr/share/doc/prometheus-corosync-exporter/docs/\\1</code>)" html "${html}")
+  string(REPLACE "/docs/../" "/" html "${html}")
+  string(REGEX REPLACE "<a :([a-z_]+)>" "<a href=\"#\\1\">" html "${html}")
   set(contents "")
   foreach(heading IN LISTS headings)
     string(REGEX REPLACE "</?h2>" "" name ${heading})

@@ -227,7 +227,8 @@ add_unit_tests(status_tests
     words_test.cpp
   LIBRARIES status print_model)
 target_compile_definitions(status_tests PRIVATE
-  MAY_STOP_SCRIPT="${PROJECT_SOURCE_DIR}/deploy/may-stop")
+  MAY_STOP_SCRIPT="${PROJECT_SOURCE_DIR}/deploy/may-stop"
+  SOURCE_DIRECTORY="${PROJECT_SOURCE_DIR}")
 
 add_unit_tests(web_tests THREADS
   SOURCES

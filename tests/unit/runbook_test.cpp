@@ -3,13 +3,16 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <chrono>
+#include <filesystem>
 #include <memory>
 #include <regex>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "checks/policy.h"
 #include "status/page.h"
 #include "status/status.h"
 
@@ -34,8 +37,29 @@ TEST(RunbookTest, EachSectionHasAnAnchorAndEachLinkLeadsToOne) {
   const std::string text = page();
   const auto anchors = all_of(text, "<h2 id=\"([a-z]+)\">");
   EXPECT_GT(anchors.size(), 20);
-  EXPECT_EQ(anchors, all_of(text, "href=\"#([^\"]*)\""));
+  const auto links = all_of(text, "href=\"#([^\"]*)\"");
+  EXPECT_TRUE(std::ranges::includes(links, anchors));
+  EXPECT_TRUE(std::ranges::includes(all_of(text, " id=\"([a-z_]+)\""), links));
   EXPECT_EQ(all_of(text, "(<h2>)"), std::set<std::string>{}) << "all sections must have an anchor";
+}
+
+TEST(RunbookTest, EachCheckHasAnAnchorAndCanBeTurnedOff) {
+  const std::string text = page();
+  const auto names = checks::check_names();
+  EXPECT_EQ(all_of(text, "<h4 id=\"([a-z_]+)\">"),
+            std::set<std::string>(names.begin(), names.end()));
+  EXPECT_NE(text.find("<a href=\"#single_link\">a second link</a>"), std::string::npos);
+  EXPECT_NE(text.find("--config.ignore-check=CHECK"), std::string::npos);
+}
+
+TEST(RunbookTest, NamesTheFileOfEachDocumentThatItCannotLink) {
+  const auto files =
+      all_of(page(), "see <code>/usr/share/doc/prometheus-corosync-exporter/([^<]*)");
+  EXPECT_TRUE(files.contains("docs/tested-systems.md"));
+  for (const std::string& file : files) {  // the package has them as the source does
+    EXPECT_TRUE(std::filesystem::is_regular_file(std::filesystem::path{SOURCE_DIRECTORY} / file))
+        << file;
+  }
 }
 
 TEST(RunbookTest, EachWarningOfTheStatusPageLeadsToASection) {

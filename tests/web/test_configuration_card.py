@@ -23,6 +23,9 @@ class ConfigurationCardTest(PageCase):
         self.assertIn('The 2 nodes have one link', self.browser.text('.configuration'))
         self.assertFalse(self.is_above_the_nodes())
         self.shot('configuration-advice')
+        self.browser.follow('.configuration a[href$=single_link]')
+        self.assertEqual(self.browser.text(':target'), 'single_link')
+        self.open(exporter)
 
         self.lab.reload(self.lab.conf(device={'votes': 1, 'net': {'host': 'node2'}}))
         self.wait_for_page(lambda: self.browser.count('.configuration li.warning') == 2, 'shows both warnings')
