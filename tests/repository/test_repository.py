@@ -163,7 +163,7 @@ class RepositoryTest(unittest.TestCase):
         self.assertTrue(links)
         self.assertLessEqual(set(links), set(re.findall(r'<h2 id="(\w+)">', page)))
         self.assertNotIn('{{', page)
-        self.assertRegex(page, r'(?s)</nav>.*href="#checks".*<h2 id="checks">.*<h4>will_not_start')
+        self.assertRegex(page, r'(?s)</nav>.*href="#checks".*<h2 id="checks">.*<h4 id="will_not_start">')
 
 
 if __name__ == '__main__':
