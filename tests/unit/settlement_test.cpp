@@ -167,6 +167,22 @@ TEST_F(SettlementTest, ANodeThatHearsNothingSendsJoinsForEver) {
               ::testing::ElementsAre("connected", "membership_unsettled", "membership_settled"));
 }
 
+TEST_F(SettlementTest, TheLengthOfAChangeIsALowerBoundUnlessAProofPrecedesIt) {
+  const auto end_of_a_long_change = [&] {
+    for (int polls = 0; polls < 4; ++polls) {
+      counters.joins += 100;
+      poll(0);
+    }
+    form_unannounced();
+    announce();
+    EXPECT_EQ(told().back(), "membership_settled");
+    return story.timeline().entries().back()->told.front().change;
+  };
+  EXPECT_TRUE(end_of_a_long_change().is_at_least);
+  settle();
+  EXPECT_FALSE(end_of_a_long_change().is_at_least);
+}
+
 TEST_F(SettlementTest, TokensProveNothingWhileARingRecoversOrItsSyncIsStuck) {
   settle();
   counters.joins += 4;
