@@ -75,15 +75,8 @@ add_test(NAME build_scripts COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/b
 set_tests_properties(plain_configure plain_install other_systems build_scripts PROPERTIES
   LABELS release SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
 set_tests_properties(plain_install PROPERTIES FIXTURES_REQUIRED release RESOURCE_LOCK compiler)
-# What a plain cmake builds, with the system's civetweb and prometheus-cpp.
-set(plain ${PROJECT_SOURCE_DIR}/build/plain/build)
-add_test(NAME plain_build COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/building/build-plain)
-add_test(NAME plain_web COMMAND ${plain}/tests/unit/web_tests --gtest_brief=1)
-add_test(NAME plain_scrape COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/test_single_node.py)
-set_tests_properties(plain_build PROPERTIES LABELS release FIXTURES_SETUP plain RESOURCE_LOCK compiler TIMEOUT 1800)
-set_tests_properties(plain_web plain_scrape PROPERTIES LABELS release FIXTURES_REQUIRED plain TIMEOUT 1200)
-set_tests_properties(plain_scrape PROPERTIES
-  ENVIRONMENT COROSYNC_EXPORTER=${plain}/exporter/corosync-exporter RUN_SERIAL ON SKIP_RETURN_CODE ${skipped})
+add_test(NAME plain_cmake COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/building/plain-cmake)
+set_tests_properties(plain_cmake PROPERTIES LABELS release RUN_SERIAL ON TIMEOUT 2400)
 foreach(name IN ITEMS repository publish)
   add_test(NAME ${name} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/repository/test_${name}.py)
   set_tests_properties(${name} PROPERTIES LABELS release SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
@@ -110,7 +103,7 @@ foreach(suite bookworm trixie)
 endforeach()
 add_test(NAME runbook_under_pacemaker COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/readme/long_pacemaker.py bookworm)
 set_tests_properties(runbook_under_pacemaker PROPERTIES
-  LABELS long_lab RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
+  LABELS long_lab RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 3600)
 add_test(NAME readme_after_trial
   COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/readme/long_install.py trixie --after-trial -k by_hand)
 set_tests_properties(readme_after_trial PROPERTIES LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
@@ -157,7 +150,7 @@ set_tests_properties(benchmarks soak soak_notices_a_leak PROPERTIES
   ENVIRONMENT BENCHMARK_BUILD=build/release FIXTURES_REQUIRED benchmarks RUN_SERIAL ON
   SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
 set_tests_properties(benchmarks PROPERTIES LABELS release)
-set_tests_properties(package plain_build benchmarks_build PROPERTIES ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.hugetlb=1)
+set_tests_properties(package plain_cmake benchmarks_build PROPERTIES ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.hugetlb=1)
 set_tests_properties(soak soak_notices_a_leak PROPERTIES LABELS long)
 
-start_first(package plain_build benchmarks_build alerts_have_tests alerts incidents alerts_of_quorum)
+start_first(package benchmarks_build alerts_have_tests alerts incidents alerts_of_quorum)

@@ -166,8 +166,8 @@ TEST_F(RestartTest, NorOneWithAQuorumDevice) {
 
 TEST(LossTest, AResetSaysIfItsLossMayBeOlder) {
   Story story;
-  const Stamp last =
-      stamp_of(connects_alone(story, ring(1, 4)).wait(9s).state(), story.now().steady);
+  connects_alone(story, ring(1, 4)).wait(9s);
+  const Stamp last = stamp_of(story.state(), story.now().steady);
   const Resets resets{.counts = {{QuorumState::lost, 1}},
                       .newest = Reset{.last_entry = last, .detected = last.at + 1min}};
   const auto record = found_in_text(text_of(Script{}.add(resets).entries())).entries;
