@@ -12,7 +12,6 @@ import sys
 import tempfile
 import time
 import unittest
-from concurrent.futures import ThreadPoolExecutor
 
 sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / name) for name in ('harness', 'package')]
 
@@ -23,6 +22,7 @@ from pacemaker_cluster import SETTLE_SECONDS
 from waiting import wait_until
 
 RUNBOOK = dict(re.findall(r'(?ms)^## (\w+)\n(.*?)(?=^## |\Z)', (machine.ROOT / 'docs/runbook.md').read_text()))
+START = steps(RUNBOOK['Starts'])[-1]
 READING_SECONDS = 15  # a person's pause between two commands
 
 
@@ -33,6 +33,7 @@ class PacemakerTest(unittest.TestCase):
         directory = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.cluster = pacemaker_cluster.Cluster(pacemaker_cluster.system(self.suite), directory, nodes)
         self.addCleanup(self.cluster.down)
+        self.addCleanup(lambda: self.assertEqual(self.cluster.harm, set()))
         self.cluster.up()
 
     def type(self, command, on='node1', node=''):
@@ -47,14 +48,39 @@ class PacemakerTest(unittest.TestCase):
         wait_until(lambda: all(name in said for said in self.type_everywhere(command) for name in names),
                    SETTLE_SECONDS, 'all nodes have joined', pause=1)
 
-    def start_nodes(self, *names):
-        """Without pcs and crmsh, and without a quorum device."""
-        commands = inline(steps(RUNBOOK['Starts'])[-1], 'systemctl ')
-        self.assertTrue(commands)
-        for command in commands:
-            with ThreadPoolExecutor() as shells:
-                list(shells.map(self.type, [command.replace(' corosync-qdevice', '')] * len(names), names))
-            time.sleep(READING_SECONDS)
+    def start_node(self, name):
+        """Without pcs and crmsh, and without a quorum device. Pacemaker may fence the node at any moment."""
+        host = self.cluster.machines.get(name) or self.cluster.power_on(name)
+        command = block(START, 'sh').replace(' corosync-qdevice', '')
+        done = host.run('bash', '-ec', command, check=False)
+        self.assertTrue(done.returncode == 0 or name not in self.cluster.machines, done.stdout)
+        time.sleep(READING_SECONDS)
+
+    def start_without_quorum(self, *names):
+        for name in names:
+            self.start_node(name)
+        self.cluster.wait_until_idle()
+        for name in set(names) - set(self.cluster.machines):
+            self.assertIn('start it again', START)
+            self.start_node(name)
+        self.assert_all_serve()
+
+    def start_beside_quorum(self, *names, quorate, repair=None):
+        for name in names:
+            self.start_node(name)
+            for look in inline(START, 'corosync-quorumtool '):
+                def lists_it(look=look, name=name):
+                    return quorate in self.type(f'{look} || true', on=name)
+                if repair and not lists_it():
+                    time.sleep(READING_SECONDS)
+                    repair()
+                wait_until(lists_it, SETTLE_SECONDS, f'{name} lists {quorate}', pause=1)
+
+    def assert_all_serve(self):
+        """All nodes have joined, and the service runs on the one that it prefers."""
+        self.cluster.wait_until_idle()
+        self.assertCountEqual(self.cluster.machines, self.cluster.names)
+        self.cluster.wait_for_service(self.cluster.names[-1])
 
     def restart_the_whole_cluster(self):
         test, _, _, _, restart, _, look, finish = steps(RUNBOOK['Restarts'])
@@ -67,7 +93,9 @@ class PacemakerTest(unittest.TestCase):
         self.assertEqual(set(self.type_everywhere('systemctl is-active pacemaker || true')), {'inactive'},
                          'it would have fenced a node that does not join')
         self.assertEqual(self.cluster.running(), [])
-        self.type_everywhere(*inline(finish, 'systemctl '))
+        for name in list(self.cluster.machines):
+            self.type(*inline(finish, 'systemctl '), on=name)
+            time.sleep(READING_SECONDS)
 
     def assert_a_restart_fences_nobody(self):
         self.cluster.fenced.clear()
@@ -95,34 +123,39 @@ class PacemakerTest(unittest.TestCase):
         cluster.repair_the_switch()
 
         self.assertIn('(#starts)', start)
-        cluster.power_on('node2')
-        self.start_nodes('node2')
-        cluster.wait_for_service('node2')  # which it prefers
-        cluster.wait_until_idle()
+        self.start_beside_quorum('node2', quorate='node1')
+        self.assert_all_serve()
         self.assertEqual(cluster.fenced, [])
         self.assert_a_restart_fences_nobody()
 
-    def test_two_crashed_nodes_return_beside_a_survivor_and_are_not_fenced(self):
-        self.start_cluster(3)
-        cluster = self.cluster
-        survivor = self.type('crmadmin --quiet --dc_lookup').strip()  # a DC fences soonest
-        crashed = [name for name in cluster.names if name != survivor]
-        for name in crashed:
-            cluster.power_off(name)
-        wait_until(lambda: 'WITHOUT quorum' in self.type('crm_mon -1', on=survivor) and not cluster.running(),
+    def crash(self, *names):
+        """So many that the others lose their quorum."""
+        for name in names:
+            self.cluster.power_off(name)
+        survivor, = self.cluster.machines
+        wait_until(lambda: 'WITHOUT quorum' in self.type('crm_mon -1', on=survivor) and not self.cluster.running(),
                    SETTLE_SECONDS, 'the survivor has no quorum, and runs no service', pause=1)
+
+    def test_two_crashed_nodes_return_beside_a_survivor(self):
+        self.start_cluster(3)
+        survivor = self.type('crmadmin --quiet --dc_lookup').strip()  # a DC fences soonest
+        crashed = [name for name in self.cluster.names if name != survivor]
+        self.crash(*crashed)
 
         find, start, *_ = steps(RUNBOOK['CorosyncClusterQuorumLost'])
         self.assertRegex(self.type(inline(find, 'corosync-')[0] + ' || true', on=survivor), 'Quorate: +No')
         for name in crashed:
-            cluster.power_on(name)
-        time.sleep(READING_SECONDS)
+            self.cluster.power_on(name)
         self.assertIn('(#starts)', start)
-        self.start_nodes(*crashed)
-        self.assertEqual(cluster.fenced, [])
-        cluster.wait_for_service('node3')
-        cluster.wait_until_idle()
-        self.assertEqual(cluster.fenced, [])
+        self.start_without_quorum(*crashed)
+
+    def test_all_nodes_return_after_a_power_cut(self):
+        self.start_cluster(3)
+        for name in self.cluster.names:
+            self.cluster.power_off(name)
+        for name in self.cluster.names:
+            self.cluster.power_on(name)
+        self.start_without_quorum(*self.cluster.names)
 
     def boot_only_corosync_of_one_node(self):
         """After a power cut, which the other nodes and their fence devices have not survived."""
@@ -132,13 +165,31 @@ class PacemakerTest(unittest.TestCase):
         self.cluster.power_on('node1')
         self.type('systemctl start corosync')
 
-    def follow(self, step, *starts):
-        """Its commands with these beginnings, and its link to the confirmation of the lost nodes, in their order."""
-        for command, link in re.findall(r'`([^`]+)`|\[(confirm)[^]]*\]\(#pacemaker\)', step):
-            if link or command.startswith(starts):
+    def follow(self, text, *starts):
+        """Its commands with these beginnings, its wait for Pacemaker, and its link to the confirmation of the lost
+        nodes, in their order."""
+        remaining = sorted(self.cluster.machines)
+        for command, link in re.findall(r'`([^`]+)`|\[(confirm)[^]]*\]\(#pacemaker\)', text):
+            if command.startswith('crm_mon '):
+                wait_until(lambda look=command: f'Online: [ {" ".join(remaining)} ]' in self.type(look),
+                           SETTLE_SECONDS, 'the remaining nodes are online', pause=1)
+            elif link:
                 time.sleep(READING_SECONDS)
-                for lost in self.cluster.names[1:] if link else ['']:
-                    self.type(inline(RUNBOOK['Pacemaker'], 'stonith_admin ')[0] if link else command, node=lost)
+                for lost in sorted(self.cluster.without_power):
+                    self.type(inline(RUNBOOK['Pacemaker'], 'stonith_admin ')[0], node=lost)
+            elif command.startswith(starts):
+                for name in remaining if command.startswith('systemctl ') else remaining[:1]:
+                    time.sleep(READING_SECONDS)
+                    self.assertIn(name, self.cluster.machines, 'it was fenced')
+                    self.type(command, on=name)
+
+    def force_the_quorum(self):
+        remaining = sorted(self.cluster.machines)
+        text = RUNBOOK['CorosyncClusterQuorumLost'].partition('force the quorum:')[2]
+        self.follow(text.replace('VOTES', str(len(remaining))), 'systemctl ', 'corosync-quorumtool -e')
+        self.cluster.wait_for_service(*remaining)
+        self.cluster.wait_until_idle()
+        self.assertCountEqual(self.cluster.machines, remaining)
 
     def test_the_end_of_waiting_for_all_starts_the_service(self):
         self.start_cluster(2)
@@ -146,12 +197,22 @@ class PacemakerTest(unittest.TestCase):
         self.follow(RUNBOOK['CorosyncWaitingForAll'], 'systemctl ', 'corosync-cmapctl ')
         self.cluster.wait_for_service('node1')
 
-    def test_a_forced_quorum_starts_the_service(self):
+    def test_a_forced_quorum_keeps_a_remaining_node_that_runs_only_corosync(self):
+        self.start_cluster(4)
+        self.crash('node2', 'node3', 'node4')
+        self.cluster.power_on('node2')
+        self.type('systemctl start corosync', on='node2')
+        self.force_the_quorum()
+
+    def test_nodes_that_return_behind_a_dead_link_do_not_fence_a_forced_quorum(self):
         self.start_cluster(3)
         self.boot_only_corosync_of_one_node()
-        _, _, force, confirm, _ = steps(RUNBOOK['CorosyncClusterQuorumLost'].partition('force the quorum:')[2])
-        self.follow(force.replace('VOTES', '1') + confirm, 'systemctl ', 'corosync-quorumtool ')
-        self.cluster.wait_for_service('node1')
+        self.force_the_quorum()
+
+        self.cluster.without_power.clear()
+        self.cluster.cut_off('node1')
+        self.start_beside_quorum('node2', 'node3', quorate='node1', repair=lambda: self.cluster.reconnect('node1'))
+        self.assert_all_serve()
 
     def confirm_the_dead_node(self):
         wait_until(lambda: self.cluster.fenced.count('node3') > 1, SETTLE_SECONDS, 'the fencing keeps failing')

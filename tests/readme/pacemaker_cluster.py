@@ -2,6 +2,7 @@
 """Booted machines with Pacemaker, one service, and a power switch that really ends a node.
 
 One network switch carries corosync and the requests to the power switch. Pacemaker has its default options.
+The cluster notes each harm to the service: that it runs twice, or that its node is fenced.
 """
 
 import os
@@ -56,6 +57,7 @@ class Cluster:
         self.names = [f'node{number}' for number in range(1, nodes + 1)]
         self.machines = {}  # those that are on
         self.fenced = []  # each node that Pacemaker has asked the power switch to end
+        self.harm = set()
         self.without_power = set()  # their fence devices do not answer
         self._root, self._directory = root, directory
         self._disks = {}
@@ -65,6 +67,8 @@ class Cluster:
         with namespaces.network_of(self._switch.holder(1)):
             self._power = socketserver.TCPServer((POWER_ADDRESS, POWER_PORT), self._answer_the_agent)
         threading.Thread(target=self._power.serve_forever, daemon=True).start()
+        self._is_down = threading.Event()
+        threading.Thread(target=self._watch_the_service, daemon=True).start()
 
     def up(self):
         """Returns when the service runs on the last node."""
@@ -81,6 +85,7 @@ class Cluster:
         self.wait_for_service(self.names[-1])
 
     def down(self):
+        self._is_down.set()
         self._power.shutdown()
         self._power.server_close()
         for name in list(self.machines):
@@ -119,9 +124,19 @@ class Cluster:
         for name in self.machines:
             self._on_switch(f'link set {name} master net')
 
+    def cut_off(self, name):
+        """From the other nodes, but not from the power switch."""
+        for other in self.names:
+            if other != name:
+                self.machines[name].run('ip', 'route', 'add', 'blackhole', f'10.77.0.{other[-1]}')
+
+    def reconnect(self, name):
+        self.machines[name].run('ip', 'route', 'flush', 'type', 'blackhole')
+
     def running(self):
         """The nodes on which the service runs. crm_mon can miss a second copy."""
-        return [name for name, host in self.machines.items() if host.path('/run/Dummy-service.state').exists()]
+        return [name for name, host in list(self.machines.items())
+                if os.path.exists(host.path('/run/Dummy-service.state'))]  # no error if it goes off meanwhile
 
     def wait_for_service(self, *names):
         """Until it runs once, on one of these nodes."""
@@ -131,15 +146,24 @@ class Cluster:
     def wait_until_idle(self):
         """Until all nodes that are on have joined, and their DC has nothing left to do."""
         def states():
-            return sorted(host.read('crmadmin', '--quiet', '--status', name) for name, host in self.machines.items())
+            return sorted(host.read('crmadmin', '--quiet', '--status', name)
+                          for name, host in list(self.machines.items()))
         wait_until(lambda: states() == ['S_IDLE'] + ['S_NOT_DC'] * (len(self.machines) - 1), SETTLE_SECONDS,
                    'Pacemaker is idle', pause=1)
+
+    def _watch_the_service(self):
+        while not self._is_down.wait(0.05):
+            nodes = self.running()
+            if len(nodes) > 1 and nodes == self.running():  # and has not just moved during the look
+                self.harm.add(f'the service ran on {" and ".join(nodes)}')
 
     def _answer_the_agent(self, connection, *_):
         """A node stays off, even if Pacemaker asks for a reboot."""
         with connection.makefile() as lines:
             name = lines.readline().strip()
         self.fenced.append(name)
+        if name in self.running():
+            self.harm.add(f'{name} was fenced while it ran the service')
         if name not in self.without_power:
             self.power_off(name)
             connection.sendall(b'off\n')
