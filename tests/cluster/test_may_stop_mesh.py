@@ -8,11 +8,13 @@ import sys
 sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
+import qdevice
 import routing
 from maintenance import MaintenanceCase, address_of
 
 STRICT = ['--strict', '--local']
 DETOUR = 'routing: note: this node forwards packets, and reaches the others through different interfaces'
+TUNNEL = 'routing: note: this node forwards packets, and reaches the others through the tunnel vpn'
 
 
 class RoutingCase(MaintenanceCase):
@@ -90,5 +92,32 @@ class LargerMeshTest(MeshCase):
         self.assert_yes_without_a_wait(3)
 
 
+class VpnTest(RoutingCase):
+    def test_only_the_hub_gets_a_note_and_its_stop_ends_the_quorum(self):
+        switch_off = self.enterContext(routing.vpn(self.lab, hub=1))
+        self.start_exporters()
+        self.assertIn(TUNNEL, self.wait_for_script(1, STRICT, 3))
+        self.assert_yes_without_a_wait(2)
+        self.lab.stop(1)
+        switch_off()
+        self.assert_quorate([2], False)
+
+
+class VpnPairTest(RoutingCase):
+    NODES = 2
+    CONF = {'device': qdevice.CONF}
+
+    def test_only_the_hub_on_the_way_to_qnetd_gets_a_note(self):
+        device = qdevice.Qdevice(self.lab, self.work)
+        self.addCleanup(device.stop)
+        self.enterContext(routing.vpn(self.lab, hub=1, server=qdevice.ARBITER))
+        device.start_arbiter()
+        device.start_voting()
+        self.start_exporters()
+        self.assertIn(f'{TUNNEL}; they may reach each other or qnetd only through it',
+                      self.wait_for_script(1, STRICT, 3))
+        self.assert_yes_without_a_wait(2)
+
+
 if __name__ == '__main__':
-    case.main('curl')
+    case.main('curl', *qdevice.TOOLS)

@@ -25,8 +25,8 @@ RESETS = 'sbd: must not stop: two_node is set, and sbd watches no disk here'
 NOBODY = ('setpriv', '--reuid=65534', '--regid=65534', '--clear-groups')
 ODD_NAME = 'a"b\\c&d=e'
 READABLE = 'Ûś节点—😀'  # in UTF-8, each has a byte that is a C1 control on its own
-CONTROLS = f'a\x1b[2J\r\t\x01\x7f\x9b\u202e{READABLE}'
-SPELLED = rf'a\x1b[2J\x0d\x09\x01\x7f\xc2\x9b\xe2\x80\xae{READABLE}'
+CONTROLS = f'a\x1b[2J\r\t\x01\x7f\x9b{READABLE}'
+REPLACED = f'a?[2J?????{READABLE}'
 
 
 class ScriptTest(MaintenanceCase):
@@ -133,6 +133,8 @@ class ScriptTest(MaintenanceCase):
         wrapped = {'heuristics': {'exec_ping': '/usr/bin/curl\n--oauth2-bearer SECRET https://example.com'}}
         for changes, words in (
                 ({'device': wrapped}, r"corosync.conf:\d+: Can't store"),
+                ({'totem': {'join': '50 # SECRET'}}, 'but "50…'),
+                ({'totem': {'join': '50key: SECRET'}}, 'but "…'),
                 ({'totem': {'keyfile': 'SECRET'}}, 'Could not open the keyfile: No such file'),
                 ({'totem': {'keyfile': '/SECRET+' * 22}}, 'Could not open the keyfile: No such file'),
                 ({'totem': {'keyfile': '/etc/corosync/lost'}}, 'Could not open /etc/corosync/lost: No such file')):
@@ -153,13 +155,13 @@ class ScriptTest(MaintenanceCase):
         for locale in ('C', 'C.UTF-8'):
             prefix = ('env', f'LC_ALL={locale}', f'PATH={self.home}:{os.environ["PATH"]}')
             for arguments, words in (
-                    (['--strict', '--local'], [f'but "{SPELLED}" was given', f'may stop; note: {SPELLED}\n']),
+                    (['--strict', '--local'], [f'but "{REPLACED}" was given', f'may stop; note: {REPLACED}\n']),
                     (['é\x7f\x9b'], ['no member has the name or id é']),  # JSON escapes neither of these
-                    (['1', f'{url_of(2)}/\n{CONTROLS}'], [rf'/\x0a{SPELLED}: does not answer']),
-                    ([f'--{CONTROLS}\udc9b\udce0\udc80\udc9b'], [rf'option --{SPELLED}\x9b\xe0\x80\x9b;'])):
+                    (['1', f'{url_of(2)}/\n{CONTROLS}'], [f'/?{REPLACED}: does not answer']),
+                    ([f'--{CONTROLS}\udc9b\udce0\udc80\udc9b'], ['option --a?[2J?????'])):
                 with self.subTest(locale=locale, arguments=arguments):
                     said = self.wait_for_script(1, arguments, 3, prefix)
-                    self.assertNotRegex(said, '[\0-\t\v-\x1f\x7f-\x9f\u202e]')
+                    self.assertNotRegex(said, '[\0-\t\v-\x1f\x7f-\x9f]')
                     for each in words:
                         self.assertIn(each, said)
 

@@ -1,9 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Nodes of a lab that forward packets: for each other in a mesh, or for a guest."""
+"""Nodes of a lab that forward packets: for each other in a mesh or a VPN, or for a guest."""
 
 import contextlib
+import fcntl
 import itertools
+import os
+import select
 import socket
+import struct
 import subprocess
 import threading
 
@@ -61,6 +65,49 @@ class Mesh:
     def _route(self, node, other, via):
         _ip(self._lab, node, f'route replace 10.77.0.{other} via 10.77.0.{via} dev to{via} onlink src 10.77.0.{node}',
             f'route replace {ipv6_of(other)} via fe80::{via} dev to{via} src {ipv6_of(node)}')
+
+
+def _open_tunnel(holder):
+    """The descriptor of a new interface vpn in the network of that process."""
+    tunsetiff, iff_tun, iff_no_pi = 0x400454ca, 0x1, 0x1000
+    with namespaces.network_of(holder):
+        descriptor = os.open('/dev/net/tun', os.O_RDWR)
+        fcntl.ioctl(descriptor, tunsetiff, struct.pack('16sH22x', b'vpn', iff_tun | iff_no_pi))
+    return descriptor
+
+
+@contextlib.contextmanager
+def vpn(lab, hub, server=None):
+    """Replaces the switch for link 0. As with WireGuard, each node has one tunnel, and all packets pass the hub.
+
+    `server`: an address on the switch, which only the hub reaches directly. Yields a function that switches the hub off.
+    """
+    with contextlib.ExitStack() as stack:
+        ends = {node: _open_tunnel(lab.holder(node)) for node in lab.nodes}
+        for end in ends.values():
+            stack.callback(os.close, end)
+        has_ended = threading.Event()
+
+        def carry():
+            while not has_ended.is_set():
+                for end in select.select(list(ends.values()), [], [], _GUEST_SECONDS)[0]:
+                    packet = os.read(end, 65535)
+                    to = packet[19] if end == ends[hub] else hub  # the last byte of an IPv4 destination
+                    if packet[0] >> 4 == 4 and to in ends:
+                        os.write(ends[to], packet)
+
+        _forward(lab, hub)
+        for node in lab.nodes:
+            _ip(lab, node, 'link set vpn up')
+        thread = threading.Thread(target=carry)
+        thread.start()
+        stack.callback(thread.join)
+        stack.callback(has_ended.set)
+        for node in lab.nodes:
+            hosts = [f'10.77.0.{other}' for other in lab.nodes if other != node]
+            hosts += [server] if server and node != hub else []
+            _ip(lab, node, *(f'route add {host} dev vpn src 10.77.0.{node}' for host in hosts))
+        yield has_ended.set
 
 
 @contextlib.contextmanager
