@@ -299,6 +299,63 @@ std::string label_of(const View& view, NodeId id) {
                                                                  : to_string(id);
 }
 
+// Whichever nodes stop. REQUIRES: corosync is up.
+Concerns concerns_about_any(const View& view, SteadyTime now) {
+  constexpr std::chrono::minutes young{1};
+  Concerns concerns;
+  if (const auto changed = view.state().membership.last_change; changed && now - *changed < young) {
+    concerns.membership_age = now - *changed;
+  }
+  const RunningConfiguration* const running = view.running_configuration();
+  concerns.is_configuration_unknown = !view.quorum_rules();
+  concerns.reload_failed = running != nullptr && running->last_reload_succeeded == false;
+  concerns.refusal = view.refusal_at_start();
+  concerns.listed_twice = listed_twice(view);
+  const auto self = view.local_node();
+  if (self && view.has_many_retransmits()) {
+    concerns.retransmits = label_of(view, *self);
+  }
+  return concerns;
+}
+
+Concerns with_those_about(Concerns concerns, const View& view, const std::vector<NodeId>& stopping,
+                          const Machine& machine) {
+  const RunningConfiguration* const running = view.running_configuration();
+  const auto self = view.local_node();
+  if (self && std::ranges::count(stopping, *self) != 0) {
+    concerns.next_start =
+        view.next_start() != nullptr ? view.state().present->next_start : std::nullopt;
+    concerns.mistaken_for = mistaken_for(view, machine.host_names);
+    concerns.may_reload_have_failed = running != nullptr && running->may_reload_have_failed &&
+                                      !(concerns.next_start && concerns.next_start->is_parsed);
+  } else if (self) {
+    if (view.clients() != nullptr && !view.clients()->stuck.empty()) {
+      concerns.has_stuck_client = label_of(view, *self);
+    }
+    if (machine.disk_fails) {
+      concerns.has_failing_disk = label_of(view, *self);
+    }
+  }
+  for (const NodeId id : stopping) {
+    if (view.newer_version_than(id)) {
+      concerns.outdated.push_back(label_of(view, id));
+    }
+  }
+  if (view.membership()->members.size() < stopping.size() + 2) {
+    return concerns;  // a node that remains alone needs no links
+  }
+  concerns.has_faulty_ring = std::ranges::any_of(view.redundant_rings(), &RedundantRing::faulty);
+  concerns.are_links_unknown = running != nullptr && running->links > 1U &&
+                               view.reachability().empty() && view.redundant_rings().empty();
+  for (const auto& [id, links] : view.reachability()) {
+    if (view.last_link_to(id) && view.member(id) == true &&
+        std::ranges::find(stopping, id) == stopping.end()) {
+      concerns.on_last_link.push_back(label_of(view, id));
+    }
+  }
+  return concerns;
+}
+
 }  // namespace
 
 std::optional<std::vector<NodeId>> members_named(const View& view,
@@ -413,59 +470,24 @@ Foretold foretell(const View& view, const std::vector<std::string>& names, Stop 
 
 Concerns concerns_about(const View& view, const std::vector<std::string>& names, SteadyTime now,
                         const Machine& machine) {
-  constexpr std::chrono::minutes young{1};
-  Concerns concerns;
   if (!view.is_up()) {
-    return concerns;
+    return {};
   }
-  if (const auto changed = view.state().membership.last_change; changed && now - *changed < young) {
-    concerns.membership_age = now - *changed;
-  }
-  const RunningConfiguration* const running = view.running_configuration();
-  concerns.is_configuration_unknown = !view.quorum_rules();
-  concerns.reload_failed = running != nullptr && running->last_reload_succeeded == false;
-  concerns.refusal = view.refusal_at_start();
-  concerns.listed_twice = listed_twice(view);
-  const auto self = view.local_node();
-  if (self && view.has_many_retransmits()) {
-    concerns.retransmits = label_of(view, *self);
-  }
+  const Concerns common = concerns_about_any(view, now);
   const auto stopping = members_named(view, names);
-  if (!stopping) {
-    return concerns;
-  }
-  if (self && std::ranges::count(*stopping, *self) != 0) {
-    concerns.next_start =
-        view.next_start() != nullptr ? view.state().present->next_start : std::nullopt;
-    concerns.mistaken_for = mistaken_for(view, machine.host_names);
-    concerns.may_reload_have_failed = running != nullptr && running->may_reload_have_failed &&
-                                      !(concerns.next_start && concerns.next_start->is_parsed);
-  } else if (self) {
-    if (view.clients() != nullptr && !view.clients()->stuck.empty()) {
-      concerns.has_stuck_client = label_of(view, *self);
-    }
-    if (machine.disk_fails) {
-      concerns.has_failing_disk = label_of(view, *self);
+  return stopping ? with_those_about(common, view, *stopping, machine) : common;
+}
+
+std::map<NodeId, Concerns> concerns_about_each(const View& view, SteadyTime now,
+                                               const Machine& machine) {
+  std::map<NodeId, Concerns> all;
+  if (view.is_up()) {
+    const Concerns common = concerns_about_any(view, now);
+    for (const NodeId id : view.membership()->members) {
+      all.emplace(id, with_those_about(common, view, {id}, machine));
     }
   }
-  for (const NodeId id : *stopping) {
-    if (view.newer_version_than(id)) {
-      concerns.outdated.push_back(label_of(view, id));
-    }
-  }
-  if (view.membership()->members.size() < stopping->size() + 2) {
-    return concerns;  // a node that remains alone needs no links
-  }
-  concerns.has_faulty_ring = std::ranges::any_of(view.redundant_rings(), &RedundantRing::faulty);
-  concerns.are_links_unknown = running != nullptr && running->links > 1U &&
-                               view.reachability().empty() && view.redundant_rings().empty();
-  for (const auto& [id, links] : view.reachability()) {
-    if (view.last_link_to(id) && view.member(id) == true &&
-        std::ranges::find(*stopping, id) == stopping->end()) {
-      concerns.on_last_link.push_back(label_of(view, id));
-    }
-  }
-  return concerns;
+  return all;
 }
 
 Answer answer_about(const View& view, const std::vector<std::string>& names, SteadyTime now,

@@ -156,6 +156,9 @@ struct Machine {
 // `names` as above. Empty while corosync does not answer.
 [[nodiscard]] Concerns concerns_about(const View& view, const std::vector<std::string>& names,
                                       SteadyTime now, const Machine& machine = {});
+// The same for each member, if it stops alone.
+[[nodiscard]] std::map<NodeId, Concerns> concerns_about_each(const View& view, SteadyTime now,
+                                                             const Machine& machine);
 
 // All of the above, for a clean stop.
 struct Answer {

@@ -95,10 +95,13 @@ web::Response ready(const EndpointData& data) {
 status::Status status_now(const EndpointData& data) {
   const auto snapshot = newest(data);
   const auto waiting_since = data.waiting_since();
-  status::Status status =
-      status::status_of(*snapshot, current_moment(), waiting_since, data.check_policy);
-  if (data.recorder != nullptr) {
-    add_storage(status, data.recorder->storage(status.now.steady));
+  const Moment now = current_moment();
+  auto storage =
+      data.recorder != nullptr ? std::optional{data.recorder->storage(now.steady)} : std::nullopt;
+  status::Status status = status::status_of(*snapshot, now, waiting_since, data.check_policy,
+                                            {.disk_fails = storage && storage->disk_fails()});
+  if (storage) {
+    add_storage(status, *std::move(storage));
   }
   return status;
 }

@@ -117,7 +117,7 @@ Json node(const NodeView& view, Moment now) {
     }
   }
   if (view.without) {
-    object["stop"] = outlook_object(*view.without);
+    object["stop"] = outlook_object(*view.without, view.concerns);
   }
   object["links"] = list(view.links, link);
   return object;

@@ -27,7 +27,7 @@ std::vector<std::string> hosts_of(const model::Node& node, model::NodeId id) {
 
 }  // namespace
 
-Json outlook_object(const model::Foretold& foretold) {
+Json outlook_object(const model::Foretold& foretold, const model::Concerns& concerns) {
   Json object = Json::object();
   if (foretold.outlook != model::Outlook::unknown) {
     object["may_stop"] = foretold.outlook == model::Outlook::quorate;
@@ -39,15 +39,15 @@ Json outlook_object(const model::Foretold& foretold) {
     object["votes_left"] = foretold.votes_left;
     object["votes_required"] = foretold.votes_required;
   }
+  for (const Note& note : notes_of(concerns)) {
+    object["notes"].push_back(note.text);
+    object["note_codes"].push_back(note.code);
+  }
   return object;
 }
 
 Json answer_object(const model::Answer& answer, const model::View& view) {
-  Json object = outlook_object(answer.foretold);
-  for (const Note& note : notes_of(answer.concerns)) {
-    object["notes"].push_back(note.text);
-    object["note_codes"].push_back(note.code);
-  }
+  Json object = outlook_object(answer.foretold, answer.concerns);
   if (const auto& next = answer.concerns.next_start) {
     object["config_file"] = next->file;
     if (!next->not_compared.empty()) {

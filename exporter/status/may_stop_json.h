@@ -8,9 +8,9 @@
 namespace corosync_exporter::status {
 
 // A node's `stop` in the status. `may_stop` is absent if it cannot be known.
-[[nodiscard]] Json outlook_object(const model::Foretold& foretold);
+[[nodiscard]] Json outlook_object(const model::Foretold& foretold, const model::Concerns& concerns);
 
-// The same with `notes`, and with what deploy/may-stop needs to find the other exporters and to
+// The same with what deploy/may-stop needs to find the other exporters and to
 // compare their answers.
 [[nodiscard]] Json answer_object(const model::Answer& answer, const model::View& view);
 

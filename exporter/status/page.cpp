@@ -459,6 +459,20 @@ Html warnings(const Status& status) {
 
 // ---- Nodes -------------------------------------------------------------------------------------
 
+// As /api/v1/may-stop gives it, but with an age that the script can advance.
+Html answer_about(const Foretold& foretold, Concerns concerns, Moment now) {
+  Html html;
+  html << "<span class='more'>" << in_words(foretold) << "</span>";
+  if (const auto age = std::exchange(concerns.membership_age, std::nullopt)) {
+    html << "<span class='more note'>note: the membership changed "
+         << age_element(now.steady - *age, now) << " ago</span>";
+  }
+  for (const std::string& note : in_words(concerns)) {
+    html << "<span class='more note'>note: " << note << "</span>";
+  }
+  return html;
+}
+
 Html state_of(const NodeView& node, const Status& status) {
   if (!node.member) {
     return Html{} << "<span class='state'>" << icon("unknown") << "unknown</span>";
@@ -484,7 +498,7 @@ Html state_of(const NodeView& node, const Status& status) {
     html << "<span class='more'>joined " << time_element(*node.joined_at, status.now) << "</span>";
   }
   if (node.without) {
-    html << "<span class='more'>" << in_words(*node.without) << "</span>";
+    html << answer_about(*node.without, node.concerns, status.now);
   }
   if (node.reachable && *node.reachable != *node.member) {
     html << "<span class='more'>" << (*node.reachable ? "but reachable" : "not reachable")

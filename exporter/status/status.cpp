@@ -63,7 +63,8 @@ std::string older_version(const View& view, NodeId id, const Node& node) {
                : "";
 }
 
-std::vector<NodeView> nodes_of(const View& view) {
+std::vector<NodeView> nodes_of(const View& view, SteadyTime now, const Machine& machine) {
+  auto concerns = concerns_about_each(view, now, machine);
   const auto found = partition_of(view);
   const auto* const partition = std::get_if<Partition>(&found);
   std::vector<NodeView> views;
@@ -90,6 +91,7 @@ std::vector<NodeView> nodes_of(const View& view) {
                      .last_link = view.last_link_to(id),
                      .without = is_foretold ? std::optional{foretell(*partition, {id}, Stop::clean)}
                                             : std::nullopt,
+                     .concerns = is_foretold ? std::move(concerns[id]) : Concerns{},
                      .needed = is_foretold ? is_needed(*partition, id) : std::nullopt});
   }
   return views;
@@ -434,7 +436,7 @@ void judge(Status& status, const View& view, const Timeline& timeline,
 }  // namespace
 
 Status status_of(const Snapshot& snapshot, Moment now, std::optional<SteadyTime> waiting_since,
-                 const checks::Policy& policy) {
+                 const checks::Policy& policy, const Machine& machine) {
   const ClusterState& state = snapshot.state;
   const Timeline& timeline = *snapshot.timeline;
   const View view{state, now.steady};
@@ -458,7 +460,7 @@ Status status_of(const Snapshot& snapshot, Moment now, std::optional<SteadyTime>
                 .is_overdue = view.is_overdue(now.steady),
                 .waiting_for_all = view.waiting_for_all(),
                 .listed = view.listed(),
-                .nodes = nodes_of(view),
+                .nodes = nodes_of(view, now.steady, machine),
                 .sources = sources_of(state, now.steady),
                 .quorum_losses = state.quorum.losses,
                 .without_quorum = time_without_quorum(state, now.steady)};

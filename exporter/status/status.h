@@ -65,6 +65,7 @@ struct NodeView {
   std::vector<LinkView> links{};
   std::optional<model::LinkNumber> last_link{};  // the only working one of several
   std::optional<model::Foretold> without{};      // if it stops now; only for members, while quorate
+  model::Concerns concerns{};                    // about that stop
   // If it fails now, quorum is lost. Empty if this is unknown, or if no member would remain.
   std::optional<bool> needed{};
 };
@@ -180,7 +181,8 @@ struct Status {
 // REQUIRES: `snapshot.timeline` is not null.
 [[nodiscard]] Status status_of(const model::Snapshot& snapshot, Moment now,
                                std::optional<SteadyTime> waiting_since = {},
-                               const checks::Policy& policy = {});
+                               const checks::Policy& policy = {},
+                               const model::Machine& machine = {});
 
 // Adds the record, and a warning if it fails.
 void add_storage(Status& status, model::Storage storage);

@@ -71,6 +71,8 @@ class ClientsTest(clients.Clients, maintenance.MaintenanceCase):
         self.assertIn('note: a client of corosync on node2 does not read',
                       self.wait_for_script(3, ['--strict', '--local'], 3))
         self.wait_for_script(2, ['--strict', '--local'], 0)
+        self.wait_for_the_same_notes(2, 3, 'client_stuck')
+        self.wait_for_the_same_notes(2, 2)
 
         self.assertEqual(self.exporters[2].page().value(CLIENTS, service='cpg'), 1)
         stuck.kill()

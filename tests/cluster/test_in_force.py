@@ -135,6 +135,7 @@ class FileTest(FileCase):
         self.assertIn('because last_man_standing and a quorum device', self.wait_for_script(1, STRICT, 3))
         self.assertEqual(json.loads(self.exporters[1].get('/api/v1/may-stop').body)['note_codes'],
                          ['will_not_start', 'restart_changes'])
+        self.wait_for_the_same_notes(1, 1, 'will_not_start', 'restart_changes')
 
     def test_the_flag_spells_out_the_control_characters_of_a_name(self):
         self.write(1, self.lab.conf(names={2: 'a\x1b[2J\rb'}))

@@ -33,8 +33,8 @@ class DiskCase(MaintenanceCase):
         self.lab.reload(self.lab.conf())
 
     def wait_for_notes(self, *codes):
-        wait_until(lambda: self.wait_for_answer(2, 3, True, 'votes').get('note_codes', []) == list(codes),
-                   DECIDE_SECONDS, f'node 2 has the notes {codes}')
+        self.wait_for_answer(2, 3, True, 'votes')
+        self.wait_for_the_same_notes(2, 3, *codes)
 
 
 class ExitTest(DiskCase):

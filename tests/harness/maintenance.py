@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """A cluster with an exporter on each node as the package sets it up, for questions before a stop."""
 
+import html
 import json
 import os
 import pathlib
+import re
 import subprocess
 
 import case
@@ -62,6 +64,20 @@ class MaintenanceCase(case.ClusterCase):
             self.assertIs(ANSWERS[said.status], may_stop)
             return document
         return wait_until(answer, DECIDE_SECONDS, f'node {asked} answers about node {about}')
+
+    def wait_for_the_same_notes(self, asked, about, *codes):
+        """Until the API has these notes, and the status page and its JSON show the API's answer."""
+        def agree():
+            answer = json.loads(self.exporters[asked].get(f'/api/v1/may-stop?node={about}').body)
+            self.assertEqual(answer.get('note_codes', []), list(codes))
+            stop, = [node.get('stop') for node in self.exporters[asked].status()['nodes'] if node['id'] == about]
+            self.assertEqual(stop, {key: answer[key] for key in answer if re.match('may|cause|reason|votes|note', key)})
+            row = re.search(rf"'more'>id {about}\b.*?</tr>", self.exporters[asked].get('/').body)[0]
+            self.assertEqual([html.unescape(re.sub('<.*?>', '', text))
+                              for text in re.findall(r"'more(?: note)?'>((?:may stop|note): .*?)</span>(?! ago)", row)],
+                             [answer['reason'], *(f'note: {note}' for note in answer.get('notes', ()))])
+            return True
+        wait_until(agree, DECIDE_SECONDS, f'node {asked} has the notes {codes} about node {about}')
 
     def wait_for_metric(self, asked, about, value):
         self.exporters[asked].wait_for('corosync_quorate_without_node', value, node_id=str(about))
