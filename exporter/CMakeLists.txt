@@ -69,6 +69,7 @@ add_library(config STATIC
   config/comparison.cpp
   config/configuration_checksum.cpp
   config/defaults.cpp
+  config/device_locator.cpp
   config/disk.cpp
   config/file.cpp
   config/file_watch.cpp
@@ -152,6 +153,7 @@ add_library(checks STATIC
   checks/option_checks.cpp
   checks/reload.cpp
   checks/review.cpp
+  checks/setup.cpp
   checks/split_brain.cpp
   checks/split_checks.cpp
   checks/table.cpp

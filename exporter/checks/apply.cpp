@@ -162,9 +162,9 @@ std::string steps_of(const Facts& facts, Apply apply, const Changes& changes) {
 
 }  // namespace
 
-std::string how_to_apply(const Facts& facts, const Advice& advice, bool must_wait) {
+std::string how_to_apply(const Facts& facts, const Advice& advice, std::string_view obstacle) {
   const Changes changes = changes_by(facts, advice);
-  const bool has_steps = advice.apply != Apply::unsaid && !must_wait;
+  const bool has_steps = advice.apply != Apply::unsaid && obstacle.empty();
   std::vector<std::string> sentences;
   const auto add = [&](bool is_due, std::string_view words) {
     if (is_due && !words.empty()) {
@@ -178,8 +178,8 @@ std::string how_to_apply(const Facts& facts, const Advice& advice, bool must_wai
   add(changes.names, caution_for_names);
   add(changes.encryption && has_steps && advice.apply != Apply::by_reload,
       caution_for_encryption());
-  add(advice.apply != Apply::unsaid, must_wait ? "First correct what keeps a node from starting."
-                                               : steps_of(facts, advice.apply, changes));
+  add(advice.apply != Apply::unsaid, has_steps ? steps_of(facts, advice.apply, changes)
+                                               : fmt::format("First correct {}.", obstacle));
   return fmt::format("{}", fmt::join(sentences, " "));
 }
 

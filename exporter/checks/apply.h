@@ -8,15 +8,17 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "checks/check.h"
 
 namespace corosync_exporter::checks {
 
 // What follows `advice.change`: the cautions for the settings that change, and the steps. Steps
-// also put into force what else the file changes, so those settings count, too. `must_wait`:
-// another problem may keep a node from starting, so nothing must be reloaded or restarted.
-[[nodiscard]] std::string how_to_apply(const Facts& facts, const Advice& advice, bool must_wait);
+// also put into force what else the file changes, so those settings count, too. If there is an
+// `obstacle` that must be corrected first, nothing must be reloaded or restarted.
+[[nodiscard]] std::string how_to_apply(const Facts& facts, const Advice& advice,
+                                       std::string_view obstacle);
 
 // Whether the steps restart the whole cluster, and not only if a reload is not enough.
 [[nodiscard]] bool restarts_cluster(const Facts& facts, const Advice& advice);

@@ -7,40 +7,21 @@
 #pragma once
 
 #include <chrono>
-#include <cstddef>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "checks/setup.h"
 #include "checks/split_brain.h"
 #include "model/facts.h"
-#include "model/running_configuration.h"
 #include "model/view.h"
 
 namespace corosync_exporter::checks {
 
 // A warning raises an alert. `info` is advice: the vendors' own tools write such configurations.
 enum class Severity { warning, info };
-
-// Refers to a state, which must outlive it. A pointer is null if its value is unknown.
-struct Facts {
-  const model::View& view;
-  const model::RunningConfiguration& running;
-  const QuorumSection* configured = nullptr;  // also null without a quorum provider
-  const QuorumSection* on_disk = nullptr;     // the same
-  const model::Votes* in_force = nullptr;
-  std::optional<Rules> next{};  // after a start; empty if unknown, or if corosync refuses it
-  std::optional<Rules> now{};   // in force; empty if unknown
-  std::size_t nodes = 0;        // in the node list; without one, those that are expected
-  std::optional<std::chrono::milliseconds> watchdog_timeout{};
-};
-
-// What the next reload or start reads, as far as it is known.
-[[nodiscard]] inline const QuorumSection* next_section(const Facts& facts) {
-  return facts.on_disk != nullptr ? facts.on_disk : facts.configured;
-}
 
 // How to put a change into force; apply.h has the words.
 enum class Apply {
@@ -67,6 +48,31 @@ struct Problem {
   Advice advice{};
   bool prevents_start = false;  // a node that restarts may not come back
 };
+
+struct Found {
+  std::string_view check;
+  Severity severity{};
+  Problem problem;
+};
+
+// Refers to a state and to setups, which must outlive it. A pointer is null if its value is
+// unknown.
+struct Facts {
+  const model::View& view;  // for advice, and for `info`; what gives a warning is in `setup`
+  const Setup& setup;
+  const QuorumSection* configured = nullptr;  // that of `setup`; also null without a provider
+  const QuorumSection* on_disk = nullptr;     // the same
+  const model::Votes* in_force = nullptr;
+  std::optional<Rules> next{};  // after a start; empty if unknown, or if corosync refuses it
+  std::optional<Rules> now{};   // in force; empty if unknown
+  std::optional<std::chrono::milliseconds> watchdog_timeout{};
+  std::span<const Found> added_by_file{};  // the warnings that only corosync.conf has
+};
+
+// What the next reload or start reads, as far as it is known.
+[[nodiscard]] inline const QuorumSection* next_section(const Facts& facts) {
+  return facts.on_disk != nullptr ? facts.on_disk : facts.configured;
+}
 
 // The texts are Markdown, for docs/checks.md. If the right change depends on other options,
 // `remedy` states only the aim: the tests follow the finding's advice, and nothing checks a second

@@ -28,9 +28,22 @@ Advice advice_on_error(const model::NextStart& next) {
               : "Correct the file."};
 }
 
+// Once the file is correct, the finding says how to apply it.
+Advice advice_to_correct(const Problem& worst) {
+  Advice advice = worst.prevents_start ? Advice{} : worst.advice;
+  advice.change =
+      fmt::format("Do not apply this file, but correct it.{}{} Then read this finding again.",
+                  advice.change.empty() ? "" : " ", advice.change);
+  advice.apply = Apply::unsaid;
+  return advice;
+}
+
 Advice advice_on_changes(const Facts& facts, const model::NextStart& next) {
   if (!next.unresolved.empty()) {
     return advice_on_name(next);
+  }
+  if (!facts.added_by_file.empty()) {
+    return advice_to_correct(facts.added_by_file.front().problem);
   }
   const bool needs_restart =
       std::ranges::any_of(next.changes, &model::SettingChange::needs_restart) ||
@@ -49,12 +62,12 @@ Problem no_start(std::string message, const Advice& advice) {
 
 // Once the file is correct, restart_changes says how to apply it.
 std::optional<Problem> will_not_start(const Facts& facts) {
-  const model::NextStart* const next = facts.view.next_start();
+  const model::NextStart* const next = facts.setup.file;
   if (next != nullptr && next->error) {
     return no_start(fmt::format("Corosync will not start again: {}.", error_of(*next)),
                     advice_on_error(*next));
   }
-  const auto refusal = facts.view.refusal_at_start();
+  const auto& refusal = facts.setup.refusal;
   if (!refusal) {
     return std::nullopt;
   }
@@ -65,15 +78,20 @@ std::optional<Problem> will_not_start(const Facts& facts) {
 }
 
 std::optional<Problem> restart_changes(const Facts& facts) {
-  const model::NextStart* const next = facts.view.next_start();
+  const model::NextStart* const next = facts.setup.file;
   if (next == nullptr || next->changes.empty()) {
     return std::nullopt;
   }
   const std::string source =
       next->not_compared.empty() ? next->file : "the file that corosync has last loaded";
-  return Problem{.message = fmt::format("With {}, a restart of this node would change {}.", source,
-                                        changes_of(*next)),
-                 .advice = advice_on_changes(facts, *next)};
+  std::string message =
+      fmt::format("With {}, a restart of this node would change {}.", source, changes_of(*next));
+  // What prevents a start already has a finding of its own.
+  for (const auto& [check, severity, problem] : facts.added_by_file) {
+    message += fmt::format(" That file fails the check {}.{}", check,
+                           problem.prevents_start ? "" : " With it: " + problem.message);
+  }
+  return Problem{.message = std::move(message), .advice = advice_on_changes(facts, *next)};
 }
 
 }  // namespace corosync_exporter::checks

@@ -7,7 +7,7 @@
 namespace corosync_exporter::checks {
 
 std::optional<Problem> node_listed_twice(const Facts& facts) {
-  const auto twice = listed_twice(facts.view);
+  const auto& twice = facts.setup.listed_twice;
   if (!twice) {
     return std::nullopt;
   }
@@ -27,8 +27,8 @@ std::optional<Problem> node_listed_twice(const Facts& facts) {
 }
 
 std::optional<Problem> loopback_address(const Facts& facts) {
-  const auto found = facts.nodes > 1 ? loopback_link(facts.view) : std::nullopt;
-  if (!found) {
+  const auto& found = facts.setup.loopback;
+  if (!found || facts.setup.nodes < 2) {
     return std::nullopt;
   }
   const std::string message =

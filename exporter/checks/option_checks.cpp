@@ -9,7 +9,6 @@
 
 #include "checks/advice.h"
 #include "checks/conditions.h"
-#include "model/qnetd_host.h"
 
 namespace corosync_exporter::checks {
 namespace {
@@ -144,24 +143,19 @@ std::optional<Problem> option_disabled(const Facts& facts) {
 }
 
 std::optional<Problem> qnetd_on_a_node(const Facts& facts) {
-  const auto id = qnetd_node(facts.view);
-  if (!id) {
+  if (!facts.setup.qnetd_node) {
     return std::nullopt;
   }
-  const auto& nodes = facts.view.state().nodes;
-  const auto node = nodes.find(*id);
-  const bool has_name = node != nodes.end() && node->second.name;
   return Problem{
       .message = fmt::format("The quorum device's server runs on {} (host: {}). If that "
                              "node fails, the device's vote is lost with it.",
-                             has_name ? *node->second.name : "node " + to_string(*id),
-                             facts.view.configured_device()->host),
+                             *facts.setup.qnetd_node, facts.setup.device->host),
       .advice = {.change = "Run corosync-qnetd on a machine that does not depend on the cluster.",
                  .keys = {"quorum.device"}}};
 }
 
 std::optional<Problem> device_does_not_fit(const Facts& facts) {
-  const model::DeviceConfiguration* const device = facts.view.configured_device();
+  const model::DeviceConfiguration* const device = facts.setup.device;
   if (facts.configured == nullptr || device == nullptr || device->model != "net") {
     return std::nullopt;
   }

@@ -1,69 +1,90 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "checks/review.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
 #include "checks/apply.h"
 #include "checks/caution.h"
+#include "checks/conditions.h"
 
 namespace corosync_exporter::checks {
 namespace {
 
-std::optional<QuorumSection> quorum_section(const std::optional<model::QuorumOptions>& options,
-                                            const std::optional<model::DeviceConfiguration>& device,
-                                            const std::vector<model::ListedNode>& nodes) {
-  if (!options) {
-    return std::nullopt;
-  }
-  std::vector<std::optional<model::NodeId>> ids(nodes.size());
-  std::ranges::transform(nodes, ids.begin(), &model::ListedNode::id);
-  return QuorumSection{*options,
-                       device && device->model == "net" &&
-                           (device->algorithm == "ffsplit" || device->algorithm.empty()),
-                       tie_breakers_among(nodes, {.kind = model::TieBreaker::Kind::lowest}),
-                       std::move(ids)};
+const QuorumSection* section_of(const Setup& setup) {
+  return setup.quorum ? &*setup.quorum : nullptr;
 }
 
-// Corosync remembers each node that it has seen, but expects no vote from one that was removed.
-std::size_t nodes_without_a_list(const model::View& view,
-                                 const std::optional<model::QuorumOptions>& options) {
-  const std::size_t seen = view.state().nodes.size();
-  if (view.votes() == nullptr || view.membership() == nullptr || !options) {
-    return seen;
-  }
-  return std::min(seen,
-                  std::max<std::size_t>({view.membership()->members.size(), view.votes()->expected,
-                                         options->expected_votes.value_or(0)}));
+Facts facts_of(const model::View& view, const Setup& setup, const model::Votes* in_force,
+               const Policy& policy) {
+  const QuorumSection* const section = section_of(setup);
+  return {.view = view,
+          .setup = setup,
+          .configured = section,
+          .in_force = in_force,
+          .next = section != nullptr ? rules_after_start(*section) : std::nullopt,
+          .now = section != nullptr && in_force != nullptr
+                     ? std::optional{rules_in_force(*section, *in_force)}
+                     : std::nullopt,
+          .watchdog_timeout = policy.watchdog_timeout};
 }
 
-std::string words_of(const Facts& facts, const Advice& advice, bool must_wait) {
+std::vector<Found> added_by(const Setup& file, const model::View& view, const Policy& policy) {
+  const Setup loaded = loaded_setup(view);
+  const Facts before = facts_of(view, loaded, view.votes(), policy);
+  Facts after = facts_of(view, file, nullptr, policy);
+  after.now = after.next;  // as after a start with the file
+  std::vector<Found> added;
+  for (const Check& check : all_checks()) {
+    const bool counts = check.severity == Severity::warning && check.find != restart_changes &&
+                        !policy.ignored.contains(check.name);
+    if (auto problem = counts ? check.find(after) : std::nullopt; problem && !check.find(before)) {
+      added.push_back({check.name, check.severity, *std::move(problem)});
+    }
+  }
+  return added;
+}
+
+// What must be corrected before the steps of `own`, which apply the whole file. Empty if nothing.
+std::string obstacle_for(const Found& own, const std::vector<Found>& all, const Facts& facts) {
+  const auto is_other = [&](const Found& one) { return one.check != own.check; };
+  if (std::ranges::any_of(
+          all, [&](const Found& one) { return is_other(one) && one.problem.prevents_start; })) {
+    return "what keeps a node from starting";
+  }
+  const auto added = std::ranges::find_if(facts.added_by_file, is_other);
+  return added != facts.added_by_file.end()
+             ? fmt::format("the edited file, which fails the check {}", added->check)
+             : "";
+}
+
+std::string words_of(const Facts& facts, const Advice& advice, std::string_view obstacle) {
   std::string words;
   for (const std::string& part :
-       {caution_about(facts, advice), advice.change, how_to_apply(facts, advice, must_wait)}) {
+       {caution_about(facts, advice), advice.change, how_to_apply(facts, advice, obstacle)}) {
     words += (words.empty() || part.empty() ? "" : " ") + part;
   }
   return words;
 }
 
-// A check that is ignored still holds back the advice of the others.
+// What prevents a start holds back the advice of the others, even if its check is ignored.
 std::vector<Finding> findings_of(const Facts& facts, const Policy& policy) {
-  std::vector<std::pair<const Check*, Problem>> problems;
+  std::vector<Found> all;
   for (const Check& check : all_checks()) {
     if (auto problem = check.find(facts)) {
-      problems.emplace_back(&check, *std::move(problem));
+      all.push_back({check.name, check.severity, *std::move(problem)});
     }
   }
-  const auto obstacles =
-      std::ranges::count_if(problems, [](const auto& one) { return one.second.prevents_start; });
   std::vector<Finding> findings;
-  for (auto& [check, problem] : problems) {
-    if (!policy.ignored.contains(check->name)) {
-      const bool must_wait = obstacles > (problem.prevents_start ? 1 : 0);
-      findings.push_back({.check = check->name,
-                          .severity = check->severity,
-                          .message = std::move(problem.message),
-                          .advice = words_of(facts, problem.advice, must_wait)});
+  for (const Found& found : all) {
+    if (!policy.ignored.contains(found.check)) {
+      findings.push_back(
+          {.check = found.check,
+           .severity = found.severity,
+           .message = found.problem.message,
+           .advice = words_of(facts, found.problem.advice, obstacle_for(found, all, facts))});
     }
   }
   return findings;
@@ -88,29 +109,17 @@ std::optional<Review> review_of(const model::View& view, const Policy& policy) {
   if (running == nullptr) {
     return std::nullopt;
   }
-  const auto& options = running->quorum;
-  const bool has_node_list = options && !options->node_votes.empty();
-  const auto section = view.has_provider()
-                           ? quorum_section(options, view.state().present->device, running->nodes)
-                           : std::nullopt;
   const model::NextStart* const file = view.next_start();
-  const auto on_disk =
-      file != nullptr ? quorum_section(file->quorum, file->device, file->nodes) : std::nullopt;
-  const model::Votes* const in_force = view.votes();
-  const Facts facts{
-      .view = view,
-      .running = *running,
-      .configured = section ? &*section : nullptr,
-      .on_disk = on_disk ? &*on_disk : nullptr,
-      .in_force = in_force,
-      .next = section ? rules_after_start(*section) : std::nullopt,
-      .now = section && in_force != nullptr ? std::optional{rules_in_force(*section, *in_force)}
-                                            : std::nullopt,
-      .nodes = has_node_list ? options->node_votes.size() : nodes_without_a_list(view, options),
-      .watchdog_timeout = policy.watchdog_timeout};
+  const Setup present = present_setup(view);
+  const Setup on_disk = file != nullptr ? setup_of(*file, view) : Setup{};
+  const bool is_edited = file != nullptr && file->is_parsed && !file->changes.empty();
+  const auto added = is_edited ? added_by(on_disk, view, policy) : std::vector<Found>{};
+  Facts facts = facts_of(view, present, view.votes(), policy);
+  facts.on_disk = section_of(on_disk);
+  facts.added_by_file = added;
   Review review{.findings = findings_of(facts, policy),
                 .caution = caution_about(facts),
-                .is_complete = options.has_value(),
+                .is_complete = running->quorum.has_value(),
                 .policy = policy};
   if (file != nullptr) {
     review.file = file->file;

@@ -49,14 +49,14 @@ std::optional<Problem> expected_votes_too_low(const Facts& facts) {
 
 std::optional<Problem> two_node_with_more_nodes(const Facts& facts) {
   const bool is_on = facts.now && facts.now->two_node;
-  if (facts.nodes <= 2 || !(is_on || (facts.next && facts.next->two_node)) ||
+  if (facts.setup.nodes <= 2 || !(is_on || (facts.next && facts.next->two_node)) ||
       !facts.configured->two_node) {
     return std::nullopt;
   }
   return Problem{
       .message = fmt::format("two_node is configured, but the cluster has {} nodes. {}, a node "
                              "that is cut off keeps its quorum.",
-                             facts.nodes,
+                             facts.setup.nodes,
                              is_on ? "With that option" : "Once corosync starts with that option"),
       .advice = advice_on(facts, {steps::remove_two_node()})};
 }
@@ -105,7 +105,7 @@ std::optional<Problem> last_man_standing_unsafe(const Facts& facts) {
     return Problem{
         .message = fmt::format(
             "last_man_standing works only if each node has one vote, and the {} nodes have {}.",
-            facts.nodes, fmt::join(section->node_votes, ", ")),
+            facts.setup.nodes, fmt::join(section->node_votes, ", ")),
         .advice = advice_on(facts, {steps::remove_last_man_standing(), steps::give_one_vote_each()},
                             towards_safe_last_man_standing)};
   }

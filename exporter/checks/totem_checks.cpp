@@ -43,7 +43,7 @@ Problem too_slow(const Facts& facts, const std::string& how_long, const std::str
 // 0.8 times the device's timeout (corosync-qnetd(8)).
 std::optional<Problem> slower_with_device(const Facts& facts, milliseconds ring,
                                           milliseconds limit) {
-  const model::DeviceConfiguration* const device = facts.view.configured_device();
+  const model::DeviceConfiguration* const device = facts.setup.device;
   if (device == nullptr || device->model != "net") {
     return std::nullopt;
   }
@@ -61,8 +61,8 @@ std::optional<Problem> slower_with_device(const Facts& facts, milliseconds ring,
 }  // namespace
 
 std::optional<Problem> slower_than_watchdog(const Facts& facts) {
-  const auto& token = facts.running.token_timeout;
-  const auto& consensus = facts.running.consensus_timeout;
+  const auto& token = facts.setup.token_timeout;
+  const auto& consensus = facts.setup.consensus_timeout;
   if (!token || !consensus || !facts.watchdog_timeout) {
     return std::nullopt;
   }
@@ -74,9 +74,10 @@ std::optional<Problem> slower_than_watchdog(const Facts& facts) {
       facts,
       fmt::format("takes {} (token {} + consensus {})", seconds_text(*token + *consensus),
                   seconds_text(*token), seconds_text(*consensus)),
-      fmt::format("lower {} until both timeouts together are at most {}",
-                  facts.nodes >= coefficient_from_nodes ? "token_coefficient or token" : "token",
-                  seconds_text(limit)));
+      fmt::format(
+          "lower {} until both timeouts together are at most {}",
+          facts.setup.nodes >= coefficient_from_nodes ? "token_coefficient or token" : "token",
+          seconds_text(limit)));
 }
 
 // corosync.conf(5) asks for 1.2 times the token timeout, and calls it risky if consensus is not
@@ -84,16 +85,14 @@ std::optional<Problem> slower_than_watchdog(const Facts& facts) {
 // writes 5000 and 6000, and SUSE's values for Azure are 30000 and 36000. So it is accepted that
 // token_coefficient uses up a part of this margin, but not all of it.
 std::optional<Problem> consensus_too_short(const Facts& facts) {
-  const auto& token = facts.running.token_timeout;
-  const auto& consensus = facts.running.consensus_timeout;
-  if (facts.nodes < coefficient_from_nodes || !token || !consensus ||
+  const auto& token = facts.setup.token_timeout;
+  const auto& consensus = facts.setup.consensus_timeout;
+  if (facts.setup.nodes < coefficient_from_nodes || !token || !consensus ||
       *consensus >= usual_consensus(*token)) {
     return std::nullopt;
   }
-  const auto& configured = facts.running.configured_token;
-  const bool is_unknown = !facts.running.quorum;  // and so is the configured token
-  if (*consensus > *token &&
-      (is_unknown || (configured && *consensus >= usual_consensus(*configured)))) {
+  const auto& configured = facts.setup.configured_token;  // unknown after a rejected reload
+  if (*consensus > *token && (!configured || *consensus >= usual_consensus(*configured))) {
     return std::nullopt;
   }
   return Problem{
@@ -101,13 +100,14 @@ std::optional<Problem> consensus_too_short(const Facts& facts) {
           fmt::format("The consensus timeout of {} is too short for the token timeout, which "
                       "is {} with {} nodes. Nodes may drop each other while a membership "
                       "forms.",
-                      seconds_text(*consensus), seconds_text(*token), facts.nodes),
+                      seconds_text(*consensus), seconds_text(*token), facts.setup.nodes),
       .advice = {fmt::format("Remove consensus from corosync.conf. Corosync then uses {}.",
                              seconds_text(usual_consensus(*token)))}};
 }
 
 std::optional<Problem> single_link(const Facts& facts) {
-  if (facts.nodes < 2 || facts.running.links != 1U) {
+  const model::RunningConfiguration& running = *facts.view.running_configuration();
+  if (facts.setup.nodes < 2 || running.links != 1U) {
     return std::nullopt;
   }
   const auto& info = facts.view.state().info;
@@ -118,8 +118,8 @@ std::optional<Problem> single_link(const Facts& facts) {
     advice.apply = Apply::by_restart;
     advice.keys = {ids_of_knet};
   }
-  const auto& nodes = facts.running.nodes;
-  if (!facts.running.quorum.value_or(model::QuorumOptions{}).lists_this_node ||
+  const auto& nodes = running.nodes;
+  if (!running.quorum.value_or(model::QuorumOptions{}).lists_this_node ||
       std::ranges::count(nodes, std::string{}, &model::ListedNode::name) > 0) {
     advice.change +=
         " With knet, the node list must also give each node a name; if you use Pacemaker, take "
@@ -127,16 +127,16 @@ std::optional<Problem> single_link(const Facts& facts) {
   }
   return Problem{.message = fmt::format(
                      "The {} nodes have one link, so a fault of that network splits the cluster.",
-                     facts.nodes),
+                     facts.setup.nodes),
                  .advice = advice};
 }
 
 std::optional<Problem> not_encrypted(const Facts& facts) {
+  const model::RunningConfiguration& running = *facts.view.running_configuration();
   // Only the statistics of the totem collector show what corosync does by default.
   const model::Totem* const totem = facts.view.totem();
-  const auto& crypto =
-      facts.running.crypto || totem == nullptr ? facts.running.crypto : totem->settings.crypto;
-  if (!facts.running.quorum || !crypto || crypto->cipher != "none") {
+  const auto& crypto = running.crypto || totem == nullptr ? running.crypto : totem->settings.crypto;
+  if (!running.quorum || !crypto || crypto->cipher != "none") {
     return std::nullopt;
   }
   const auto& info = facts.view.state().info;

@@ -105,14 +105,14 @@ std::optional<Problem> no_fault_tolerance(const Facts& facts) {
   if (whole->expected > all + facts.in_force->qdevice.value_or(0)) {
     remedies = {steps::remove_expected_votes()};
   } else if (!has_one_vote_each(facts.configured->node_votes)) {
-    remedies = {facts.nodes > 2 ? steps::give_one_vote_each() : steps::add_node()};
+    remedies = {facts.setup.nodes > 2 ? steps::give_one_vote_each() : steps::add_node()};
   } else if (facts.configured->has_device) {
     remedies = {steps::add_node()};
   }
   return Problem{
       .message = fmt::format("The crash of {} costs the quorum, even if all {} nodes are "
                              "present: {} of {} votes are needed.",
-                             who, facts.nodes, whole->expected / 2 + 1, whole->expected),
+                             who, facts.setup.nodes, whole->expected / 2 + 1, whole->expected),
       .advice = advice_on(facts, remedies, towards_fault_tolerance)};
 }
 

@@ -68,6 +68,8 @@ class Comparison {
     }
     if (then && is_concealed(*then)) {
       then = hides_now ? "another hidden value" : "hidden";
+    } else if (then && name_in(key).ends_with("name")) {  // names are stored whole
+      then = without_rest(*then);
     }
     changes_.push_back({.setting = std::move(setting),
                         .in_force = std::move(now),
@@ -88,8 +90,7 @@ class Comparison {
     for (const std::string& key : keys) {
       if (!key.starts_with("runtime.") && !key.starts_with("nodelist.node.") &&
           !has_same_effect(now_, next, key)) {
-        add(key, public_name(key), shown(now_.keys, key), shown(next, key),
-            needs_restart(now_, next, key));
+        add(key, key, shown(now_.keys, key), shown(next, key), needs_restart(now_, next, key));
       }
     }
   }
@@ -120,7 +121,7 @@ class Comparison {
       }
     }
     for (const Keys& node : added) {
-      add("nodelist.node", label_of(node), "not in the node list", "in it", false);
+      add("nodelist.node", without_rest(label_of(node)), "not in the node list", "in it", false);
     }
   }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Compares the file with which corosync would start with what is in force. Each setting counts,
-// also an unknown one, unless has_same_effect excuses it. Pure.
+// Compares the file with which corosync would start with what is in force. Each known setting
+// counts, unless has_same_effect excuses it. Pure.
 #pragma once
 
 #include <cstdint>

@@ -64,6 +64,7 @@ constexpr auto constant_defaults = std::to_array<std::pair<string_view, string_v
     {"quorum.votes", "1"},
     {"quorum.device.heuristics.mode", "off"},
     {"quorum.device.net.algorithm", "ffsplit"},
+    {"quorum.device.net.keep_active_partition_tie_breaker", "on"},
     {"quorum.device.net.port", "5403"},
     {"quorum.device.net.tie_breaker", "lowest"},
     {"quorum.device.net.tls", "on"},
@@ -133,10 +134,6 @@ std::optional<std::uint64_t> default_timeout(const Keys& keys, string_view key, 
   return std::nullopt;
 }
 
-bool broadcasts(const Keys& keys, int link) {
-  return text_in(keys, link_prefix(link) + "broadcast") == "yes";
-}
-
 std::optional<std::string> default_of_link(const Keys& keys, string_view name, int link,
                                            Dialect dialect) {
   constexpr int first_port = 5405;
@@ -145,7 +142,7 @@ std::optional<std::string> default_of_link(const Keys& keys, string_view name, i
     return std::to_string(first_port + link * (broadcasts(keys, link) ? 2 : step));
   }
   if (name == "mcastaddr") {
-    return broadcasts(keys, link) ? "255.255.255.255" : default_groups(keys, link).front();
+    return broadcasts(keys) ? "255.255.255.255" : default_groups(keys, link).front();
   }
   return std::nullopt;
 }
@@ -201,6 +198,16 @@ std::optional<std::string> value_of(const Keys& keys, string_view key, Dialect d
   return written ? written : default_of(keys, key, dialect);
 }
 
+// broadcast_use in exec/totemconfig.c.
+bool broadcasts(const Keys& keys, int last_link) {
+  for (int link = 0; link <= last_link; ++link) {
+    if (text_in(keys, link_prefix(link) + "broadcast") == "yes") {
+      return true;
+    }
+  }
+  return false;
+}
+
 // get_cluster_mcast_addr in exec/totemconfig.c.
 std::vector<std::string> default_groups(const Keys& keys, int link) {
   constexpr std::uint32_t byte = 256;
@@ -225,7 +232,7 @@ bool is_unused(const Keys& keys, string_view key, Dialect dialect) {
     return addresses_on(keys, *link) > 0;
   }
   if (link && name == "mcastaddr") {
-    return (transport != "udp" && transport != "iba") || broadcasts(keys, *link);
+    return (transport != "udp" && transport != "iba") || broadcasts(keys);
   }
   if (name.starts_with("knet_") || name == "link_mode" || name == "crypto_model") {
     return transport != "knet";

@@ -19,6 +19,10 @@ namespace corosync_exporter::config {
 [[nodiscard]] std::optional<std::string> value_of(const Keys& keys, std::string_view key,
                                                   Dialect dialect);
 
+// Whether one of the links up to this one has `broadcast: yes`. That holds for the ports of all
+// later links, and for the addresses of all.
+[[nodiscard]] bool broadcasts(const Keys& keys, int last_link = most_links - 1);
+
 // The two defaults of a link's mcastaddr: for IPv4, which default_of gives, and for IPv6.
 [[nodiscard]] std::vector<std::string> default_groups(const Keys& keys, int link);
 

@@ -28,14 +28,19 @@ constexpr auto refused_by_reloads =
                                 "transport", "cluster_name", "provider"});
 // The settings that a reload writes into cmap, and whose value in force nothing shows.
 constexpr auto unobservable = std::to_array<string_view>(
-    {"link_mode", "ttl", "last_man_standing_window", "expected_votes_tracking"});
+    {"link_mode", "ttl", "heartbeat_failures_allowed", "max_network_delay",
+     "last_man_standing_window", "expected_votes_tracking"});
 // The same, but `corrected` can often observe them.
 constexpr auto observable = std::to_array<string_view>(
     {"mcastport", "mcastaddr", "broadcast", "bindnetaddr", "auto_tie_breaker_node"});
 
+// Before the copies that corosync makes of some settings.
+constexpr string_view copy_prefix = "runtime.config.";
+
+// Whether it is the key of one of these settings, and not of its copy.
 template <class Names>
 bool has_name(string_view key, const Names& names) {
-  return std::ranges::find(names, name_in(key)) != names.end();
+  return !key.starts_with(copy_prefix) && std::ranges::find(names, name_in(key)) != names.end();
 }
 
 // Before 3.1, corosync treats the settings of encryption like those of refused_by_reloads.
@@ -46,8 +51,7 @@ bool is_refused_by_reloads(const InForce& state, string_view key) {
 // A default is in no doubt: that would be true of each line that a file lacks. Encryption is the
 // exception, because corosync 2 turns it on when a line is removed.
 bool is_in_doubt(const InForce& state, const std::string& key) {
-  const bool is_lost = is_refused_by_reloads(state, key) && !state.loaded.contains(key) &&
-                       !key.starts_with("runtime.");
+  const bool is_lost = is_refused_by_reloads(state, key) && !state.loaded.contains(key);
   if (!is_lost && !has_name(key, unobservable) && !has_name(key, observable)) {
     return false;
   }
@@ -142,7 +146,7 @@ void correct_group(InForce& state, const std::string& prefix,
     return value_of(state.keys, prefix + name, state.dialect).value_or("");
   };
   const auto is_configured = [&](const kernel::UdpSocket& group) {
-    const bool has_address = value("broadcast") == "yes"
+    const bool has_address = broadcasts(state.keys)
                                  ? group.address == "255.255.255.255"
                                  : may_be_group(state.keys, prefix + "mcastaddr", group.address);
     return has_address && std::to_string(group.port) == value("mcastport");
@@ -228,6 +232,9 @@ void prove_options(InForce& state, const Observed& observed) {
   if (value_of(state.keys, "quorum.last_man_standing", state.dialect) == "0") {
     state.unproven.erase("quorum.last_man_standing_window");
   }
+  if (value_of(state.keys, "totem.heartbeat_failures_allowed", state.dialect) == "0") {
+    state.unproven.erase("totem.max_network_delay");
+  }
 }
 
 // Whether a node has more than one vote. Votequorum turns last_man_standing off when it meets such
@@ -265,6 +272,9 @@ void correct_flags(InForce& state, const model::Votes& votes, bool is_tie_breake
 
 // Whether it is known that a reload puts `next`'s value of the key into force.
 bool is_reloadable(const InForce& state, const Keys& next, string_view key) {
+  if (key.starts_with(copy_prefix)) {
+    return is_reloaded_in_totem(name_in(key));
+  }
   if (!key.starts_with("totem.")) {
     return !key.starts_with("quorum.") || key.starts_with("quorum.device.") ||
            !has_name(key, of_votequorums_start);
@@ -348,15 +358,6 @@ InForce after_loading(InForce state, const Keys& loaded) {
     }
   }
   return next;
-}
-
-InForce with_unknown_lines(InForce state, const Keys& loaded) {
-  for (const auto& [key, value] : loaded) {
-    if (key.starts_with("totem.") && !is_known_in_totem(key)) {
-      state.keys.emplace(key, value);
-    }
-  }
-  return state;
 }
 
 InForce corrected(InForce state, const Observed& observed) {

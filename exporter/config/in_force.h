@@ -57,9 +57,6 @@ struct Observed {
 
 // `state` with the keys that cmap has now.
 [[nodiscard]] InForce after_loading(InForce state, const Keys& loaded);
-// `state` with those keys of totem that known_keys.h lacks. They are read only once a file has
-// named them, so they may have been in cmap long before.
-[[nodiscard]] InForce with_unknown_lines(InForce state, const Keys& loaded);
 // Only needed after a reload.
 [[nodiscard]] InForce corrected(InForce state, const Observed& observed);
 // `state` with the lines of `file` that cmap may have lost: one reload has deleted their keys, and

@@ -12,7 +12,8 @@ namespace {
 
 struct TotemSetting {
   enum class Section { of_totem, of_link };
-  enum class Applied { at_start, by_reload };
+  // seems_reloaded: a reload changes its key below runtime.config, but only a start uses it.
+  enum class Applied { at_start, seems_reloaded, by_reload };
   Section section;
   std::string_view name;
   Applied applied;
@@ -22,7 +23,8 @@ using enum TotemSetting::Applied;
 
 // From corosync.conf(5), and corosync's exec/coroparse.c and exec/totemconfig.c. What a reload
 // applies is in totem_volatile_config_read there, and in totemknet_refresh_config in
-// exec/totemknet.c. The former also writes each value in force below runtime.config.
+// exec/totemknet.c. The former also writes each value below runtime.config. It counts as applied
+// only if corosync uses it outside of totemsrp_initialize.
 constexpr auto totem_settings = std::to_array<TotemSetting>({
     {of_totem, "version", at_start},
     {of_totem, "cluster_name", at_start},
@@ -54,8 +56,8 @@ constexpr auto totem_settings = std::to_array<TotemSetting>({
     {of_totem, "downcheck", by_reload},
     {of_totem, "fail_recv_const", by_reload},
     {of_totem, "seqno_unchanged_const", by_reload},
-    {of_totem, "heartbeat_failures_allowed", by_reload},
-    {of_totem, "max_network_delay", by_reload},
+    {of_totem, "heartbeat_failures_allowed", seems_reloaded},
+    {of_totem, "max_network_delay", seems_reloaded},
     {of_totem, "window_size", by_reload},
     {of_totem, "max_messages", by_reload},
     {of_totem, "miss_count_const", by_reload},
@@ -92,18 +94,6 @@ constexpr auto totem_settings = std::to_array<TotemSetting>({
     {of_totem, "cluster_uuid", at_start},
 });
 
-// Beside compared_quorum_keys and compared_node_fields.
-constexpr auto other_known_keys = std::to_array<std::string_view>({
-    "nodelist.local_node_pos",
-    "quorum.votes",
-    "quorum.leaving_timeout",
-    "quorum.device.net.connect_timeout",
-    "quorum.device.net.force_ip_version",
-    "quorum.device.heuristics.interval",
-    "quorum.device.heuristics.timeout",
-    "quorum.device.heuristics.sync_timeout",
-});
-
 std::vector<std::string> sorted_totem_keys() {
   std::vector<std::string> keys;
   for (const TotemSetting& setting : totem_settings) {
@@ -115,7 +105,7 @@ std::vector<std::string> sorted_totem_keys() {
       continue;
     }
     keys.push_back("totem." + name);
-    if (setting.applied == by_reload) {
+    if (setting.applied != at_start) {
       keys.push_back("runtime.config.totem." + name);
     }
   }
@@ -143,8 +133,10 @@ bool is_known(std::string_view key) {
     return std::ranges::count(compared_node_fields, node->field) > 0;
   }
   return is_known_in_totem(key) || std::ranges::count(compared_quorum_keys, key) > 0 ||
-         std::ranges::count(other_known_keys, key) > 0;
+         std::ranges::count(other_known_keys, key) > 0 || is_command(key);
 }
+
+bool is_command(std::string_view key) { return key.starts_with("quorum.device.heuristics.exec_"); }
 
 bool is_known_in_totem(std::string_view key) {
   return std::ranges::binary_search(totem_keys(), key) || is_of_a_member(key);

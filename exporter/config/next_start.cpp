@@ -2,6 +2,7 @@
 #include "config/next_start.h"
 
 #include <algorithm>
+#include <chrono>
 #include <set>
 #include <string>
 #include <utility>
@@ -45,7 +46,7 @@ void list_lines_in_doubt(const InForce& in_force, const File& file, model::NextS
       continue;
     }
     const std::string line =
-        valid_utf8(is_concealed(*value) ? public_name(key) : key + ": " + *value);
+        valid_utf8(is_concealed(*value) ? key : key + ": " + without_rest(*value));
     const bool may_be_removed =
         !next.not_compared.empty() && in_force.keys.contains(key) && !in_force.loaded.contains(key);
     if (file.origin == Origin::unknown && (in_force.unproven.contains(key) || may_be_removed)) {
@@ -56,15 +57,53 @@ void list_lines_in_doubt(const InForce& in_force, const File& file, model::NextS
   }
 }
 
+// An entry may also spell the address of another one as a name.
+std::optional<model::ListedTwice> listed_twice_in(const File& file) {
+  auto nodes = listed_nodes(file.parsed.keys, file.dialect);
+  if (auto twice = find_listed_twice(nodes)) {
+    twice->value = without_rest(twice->value);
+    return twice;
+  }
+  for (model::ListedNode& node : nodes) {
+    for (model::ListedLink& link : node.links) {
+      link.configured = address_of(file, link.configured).value_or(link.configured);
+    }
+  }
+  return find_listed_twice(nodes);
+}
+
+void describe_nodes(const InForce& in_force, const File& file, model::NextStart& next) {
+  // If cmap lacks the ids that corosync has made, the same list must not look like another one.
+  const bool shows_ids = std::ranges::all_of(listed_nodes(in_force.loaded, file.dialect),
+                                             [](const auto& node) { return node.id.has_value(); });
+  next.nodes = listed_nodes(shows_ids ? with_made_ids(file) : file.parsed.keys, file.dialect);
+  for (model::ListedNode& node : next.nodes) {
+    node.name = without_rest(node.name);
+    for (model::ListedLink& link : node.links) {
+      link.resolved = address_of(file, link.configured).value_or("");
+    }
+  }
+  next.listed_twice = listed_twice_in(file);
+}
+
+void describe_timeouts(const InForce& in_force, const File& file, model::NextStart& next) {
+  using std::chrono::milliseconds;
+  Keys keys = file.parsed.keys;
+  if (!in_force.loaded.contains("totem.token")) {  // then it shows this corosync's default
+    keys.try_emplace("totem.token",
+                     std::to_string(totem_number(in_force.loaded, "token", file.dialect)));
+  }
+  next.configured_token = milliseconds{totem_number(keys, "token", file.dialect)};
+  next.token_timeout = *next.configured_token + milliseconds{added_to_token(keys)};
+  next.consensus_timeout = milliseconds{totem_number(keys, "consensus", file.dialect)};
+}
+
 void describe(const InForce& in_force, const File& file, model::NextStart& next) {
   const Keys& keys = file.parsed.keys;
   next.is_parsed = true;
   next.has_started = file.origin != Origin::unknown;
-  // If cmap lacks the ids that corosync has made, the same list must not look like another one.
-  const bool shows_ids = std::ranges::all_of(listed_nodes(in_force.loaded, file.dialect),
-                                             [](const auto& node) { return node.id.has_value(); });
-  next.nodes = listed_nodes(shows_ids ? with_made_ids(file) : keys, file.dialect);
-  next.listed_twice = find_listed_twice(listed_nodes(keys, file.dialect));  // as it is written
+  describe_nodes(in_force, file, next);
+  describe_timeouts(in_force, file, next);
   if ((!next.has_started || !next.changes.empty()) &&
       text_in(keys, "quorum.provider") == "corosync_votequorum") {
     next.device = device_in(keys);

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "base/utf8.h"
+#include "config/known_keys.h"
 #include "config/secrets.h"
 
 namespace corosync_exporter::config {
@@ -290,7 +291,8 @@ class Parser {
           !allowed.empty() && !is_among(value, allowed)) {
         const model::FileError error{.line = line_,
                                      .reason = fmt::format("{} must be one of: {}", key, allowed)};
-        parsed_.unknown_choices.try_emplace(key, UnknownChoice{.value = value, .error = error});
+        parsed_.unknown_choices.try_emplace(
+            key, UnknownChoice{.value = without_rest(value), .error = error});
       }
     }
     return value;
@@ -308,8 +310,7 @@ class Parser {
             "the name of this setting or of its section has a character that corosync "
             "does not allow, perhaps an invisible one"};
       }
-    } else if (is_among(string_view{key}.substr(0, key.find('.') + 1),
-                        "totem. nodelist. quorum.")) {
+    } else if (is_known(key)) {
       parsed_.keys[key] = concealed(key, valid_utf8(value));
       parsed_.lines[key] = line;
     } else if (key.starts_with("logging.") || key.starts_with("system.")) {

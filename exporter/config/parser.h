@@ -25,7 +25,7 @@ struct UnknownChoice {
 };
 
 struct Parsed {
-  Keys keys{};                                 // only those before an error
+  Keys keys{};                                 // only known ones, before an error
   Keys of_this_node{};                         // the same, of `logging` and `system`
   std::map<std::string, std::size_t> lines{};  // of each key
   std::optional<model::FileError> error{};

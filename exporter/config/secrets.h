@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Keeps the secrets of corosync.conf out of the exporter's state, and so out of each output.
 //
-// A slip can put a key or a password under any name: `key_old`, `Password`, or the rest of a
-// command that has wrapped. So a value is stored only if corosync knows the setting, and that is no
-// secret. Of any other value, a digest remains, which shows a change and must not be shown itself.
+// A slip can put a key or a password under any name, so unknown lines are not stored at all. Of a
+// secret setting, a digest remains, which shows a change and must not be shown itself. A comment or
+// a lost line break can also put a secret behind any value, and corosync takes that as a part of
+// it.
 //
 // Pure.
 #pragma once
@@ -13,11 +14,12 @@
 
 namespace corosync_exporter::config {
 
-// The value to store, whether it comes from cmap or from a file.
+// The value to store, whether it comes from cmap or from a file. The names of the cluster and of
+// its nodes stay whole, because they are labels.
 [[nodiscard]] std::string concealed(std::string_view key, std::string value);
 [[nodiscard]] bool is_concealed(std::string_view stored);
 
-// How a message names the setting.
-[[nodiscard]] std::string public_name(const std::string& key);
+// The value with an ellipsis in place of a comment, or of what looks like the next line: `word:`.
+[[nodiscard]] std::string without_rest(std::string_view value);
 
 }  // namespace corosync_exporter::config

@@ -2,6 +2,7 @@
 // What corosync's next start would make of corosync.conf on the disk. Plain values.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -60,6 +61,10 @@ struct NextStart {
   std::optional<DeviceConfiguration> device{};
   std::vector<ListedNode> nodes{};
   std::optional<ListedTwice> listed_twice{};
+  // As in RunningConfiguration.
+  std::optional<std::chrono::milliseconds> configured_token{};
+  std::optional<std::chrono::milliseconds> token_timeout{};
+  std::optional<std::chrono::milliseconds> consensus_timeout{};
   bool operator==(const NextStart&) const = default;
 };
 

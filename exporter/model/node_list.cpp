@@ -113,6 +113,10 @@ bool is_loopback(std::string_view host) {
   return host.starts_with("127.") && host.find_first_not_of("0123456789.") == std::string::npos;
 }
 
+const std::string& address_of(const ListedLink& link) {
+  return link.resolved.empty() ? link.configured : link.resolved;
+}
+
 // knet's addresses are always current, but only corosync 3.1 reports them.
 const std::string& address_of(const View& view, const ListedNode& node, const ListedLink& link) {
   const bool is_local = node.id == view.local_node();
@@ -123,7 +127,22 @@ const std::string& address_of(const View& view, const ListedNode& node, const Li
       }
     }
   }
-  return link.resolved.empty() ? link.configured : link.resolved;
+  return address_of(link);
+}
+
+template <class AddressOf>
+std::optional<LoopbackLink> first_loopback(const std::vector<ListedNode>& nodes, AddressOf find) {
+  for (const ListedNode& node : nodes) {
+    for (const ListedLink& link : node.links) {
+      if (const std::string address = find(node, link); is_loopback(address)) {
+        return LoopbackLink{.node = node.name.empty() ? node.links.front().configured : node.name,
+                            .link = link.number,
+                            .configured = is_loopback(link.configured) ? address : link.configured,
+                            .address = address};
+      }
+    }
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -181,22 +200,19 @@ std::optional<OtherEntry> mistaken_for(const View& view,
   return std::nullopt;
 }
 
+std::optional<LoopbackLink> loopback_link(const std::vector<ListedNode>& nodes) {
+  return first_loopback(nodes,
+                        [](const ListedNode&, const ListedLink& link) { return address_of(link); });
+}
+
 std::optional<LoopbackLink> loopback_link(const View& view) {
   const RunningConfiguration* const running = view.running_configuration();
   if (running == nullptr) {
     return std::nullopt;
   }
-  for (const ListedNode& node : running->nodes) {
-    for (const ListedLink& link : node.links) {
-      if (const std::string& address = address_of(view, node, link); is_loopback(address)) {
-        return LoopbackLink{.node = node.name.empty() ? node.links.front().configured : node.name,
-                            .link = link.number,
-                            .configured = is_loopback(link.configured) ? address : link.configured,
-                            .address = address};
-      }
-    }
-  }
-  return std::nullopt;
+  return first_loopback(running->nodes, [&](const ListedNode& node, const ListedLink& link) {
+    return address_of(view, node, link);
+  });
 }
 
 }  // namespace corosync_exporter::model

@@ -42,6 +42,8 @@ struct LoopbackLink {
   std::string address{};
 };
 // The first link of the node list that has a loopback address on this machine.
+[[nodiscard]] std::optional<LoopbackLink> loopback_link(const std::vector<ListedNode>& nodes);
+// The same for the loaded list, with the addresses that knet has.
 [[nodiscard]] std::optional<LoopbackLink> loopback_link(const View& view);
 
 }  // namespace corosync_exporter::model

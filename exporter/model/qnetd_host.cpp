@@ -85,17 +85,19 @@ bool is_same_host(std::string_view one, std::string_view other) {
   return is_equal_host(one, other) || is_short_for(first, second) || is_short_for(second, first);
 }
 
+bool is_qnetd_host(const DeviceConfiguration& device, std::string_view text) {
+  const bool is_unresolvable = device.addresses.empty() && !device.is_lookup_pending;
+  const auto is_text = [&](const std::string& host) { return is_equal_host(host, text); };
+  return is_text(device.host) || std::ranges::any_of(device.addresses, is_text) ||
+         (is_unresolvable && is_same_host(device.host, text));
+}
+
 std::optional<NodeId> qnetd_node(const View& view) {
   const DeviceConfiguration* const device = view.configured_device();
   if (device == nullptr || device->model != "net") {
     return std::nullopt;
   }
-  const bool is_unresolvable = device->addresses.empty() && !device->is_lookup_pending;
-  const auto is_host = [&](const std::string& text) {
-    const auto is_text = [&](const std::string& host) { return is_equal_host(host, text); };
-    return is_text(device->host) || std::ranges::any_of(device->addresses, is_text) ||
-           (is_unresolvable && is_same_host(device->host, text));
-  };
+  const auto is_host = [&](const std::string& text) { return is_qnetd_host(*device, text); };
   for (const auto& [id, node] : view.state().nodes) {
     if ((node.name && is_host(*node.name)) || std::ranges::any_of(node.addresses, is_host)) {
       return id;

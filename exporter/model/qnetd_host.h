@@ -19,10 +19,12 @@ namespace corosync_exporter::model {
 // The same, but a name without a domain also matches that name in every domain.
 [[nodiscard]] bool is_same_host(std::string_view one, std::string_view other);
 
-// The node that has quorum.device.net.host, or an address of that host, as its name or as the
-// address of a link. This node, if the host is this machine. A name that only resembles a node's
-// counts if it cannot be resolved. Empty if there is no such node or no device, and while the
-// configuration is unknown.
+// Whether the text is quorum.device.net.host, or an address of that host. A name that only
+// resembles it counts if the host cannot be resolved.
+[[nodiscard]] bool is_qnetd_host(const DeviceConfiguration& device, std::string_view text);
+
+// The node that has such a name, or such an address on a link. This node, if the host is this
+// machine. Empty if there is no such node or no device, and while the configuration is unknown.
 [[nodiscard]] std::optional<NodeId> qnetd_node(const View& view);
 
 }  // namespace corosync_exporter::model

@@ -150,11 +150,7 @@ config::Observed observed_with(const Observe& observe, const Keys& keys,
 ConfigurationReader::ConfigurationReader(Calls& calls, Shared<config::InForce> earlier)
     : cmap_{calls, CMAP_MAP_ICMAP},
       generation_{find_generation(cmap_)},
-      node_fields_{config::compared_node_fields.begin(), config::compared_node_fields.end()},
-      other_keys_{config::compared_quorum_keys.begin(), config::compared_quorum_keys.end()},
       memory_{std::move(earlier)} {
-  other_keys_.insert(
-      {"nodelist.local_node_pos", "quorum.votes", "quorum.device.heuristics.sync_timeout"});
   for (const char* const prefix : tracked_prefixes) {
     cmap_.track(prefix);
   }
@@ -164,8 +160,7 @@ ConfigurationReader::ConfigurationReader(Calls& calls, Shared<config::InForce> e
 }
 
 void ConfigurationReader::look_for(const Keys& file) {
-  constexpr std::size_t most_node_fields = 32;
-  constexpr std::size_t most_other_keys = 128;
+  constexpr std::size_t most_commands = 128;
   constexpr std::size_t most_positions = 1024;
   for (const auto& [key, value] : file) {
     const auto node = config::parse_nodelist_key(key);
@@ -173,10 +168,8 @@ void ConfigurationReader::look_for(const Keys& file) {
         !(memory_ && memory_->loaded.contains(key))) {
       known_.reset();
     }
-    auto& names = node ? node_fields_ : other_keys_;
-    if (!config::is_known_in_totem(key) &&
-        names.size() < (node ? most_node_fields : most_other_keys) &&
-        names.emplace(node ? node->field : key).second) {
+    if (config::is_command(key) && commands_.size() < most_commands &&
+        commands_.insert(key).second) {
       known_.reset();
     }
   }
@@ -247,7 +240,9 @@ Keys ConfigurationReader::read_keys() {
     }
   }
   config::sort_members(keys);
-  std::ranges::for_each(other_keys_, read);
+  std::ranges::for_each(config::compared_quorum_keys, read);
+  std::ranges::for_each(config::other_known_keys, read);
+  std::ranges::for_each(commands_, read);
   constexpr std::size_t longest_gap = 16;
   std::size_t end = std::max(longest_gap, positions_.empty() ? 0 : *positions_.rbegin() + 1);
   for (std::size_t position = 0; position < end; ++position) {
@@ -255,7 +250,7 @@ Keys ConfigurationReader::read_keys() {
     if (positions_.contains(position) || read(prefix + "nodeid") || read(prefix + "ring0_addr") ||
         read(prefix + "name")) {
       end = std::max(end, position + 2 + longest_gap);
-      for (const std::string& field : node_fields_) {
+      for (const char* const field : config::compared_node_fields) {
         read(prefix + field);
       }
     }
@@ -298,9 +293,6 @@ ConfigurationReader::Known ConfigurationReader::read(const Observe& observe) {
                                                  .has_seen_start = !was_reloaded,
                                                  .may_have_lost_lines = can_lose_lines(reloads)};
   memory.was_reloaded = was_reloaded;
-  if (!memory.keys.empty() && (!was_reloaded || !memory.first_file)) {
-    memory = with_unknown_lines(std::move(memory), loaded);
-  }
   memory.first_file = memory.first_file ? memory.first_file : file_;
   if (is_intact || !memory_) {
     memory = after_loading(std::move(memory), loaded);

@@ -31,7 +31,7 @@ class ConfigurationReader {
   // `earlier`: memory() of an earlier connection to the same corosync.
   explicit ConfigurationReader(Calls& calls, model::Shared<config::InForce> earlier = {});
 
-  // Makes it read the keys that `file` has, too, and not only those of config/known_keys.h.
+  // Makes it also read the commands and the entries of the node list that `file` has.
   void look_for(const config::Keys& file);
   // The keys of corosync.conf, each time that it has been parsed. They stand in for keys that cmap
   // has lost; see config::with_lines_put_back.
@@ -89,8 +89,7 @@ class ConfigurationReader {
 
   CmapReader cmap_;
   Generation generation_;
-  std::set<std::string> node_fields_;
-  std::set<std::string> other_keys_;
+  std::set<std::string> commands_;    // the keys of the heuristics that a file has
   std::set<std::size_t> positions_;   // that a file has in its node list
   std::optional<config::Keys> file_;  // of the last see_file()
 

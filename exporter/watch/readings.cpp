@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "base/clock.h"
-#include "config/this_machine.h"
 #include "kernel/sock_diag.h"
 #include "model/settlement.h"
 
@@ -225,7 +224,7 @@ void Readings::read_cmap(const Request& request, const Report& report) {
   has_links_ = may_have_links && reading.info.transport == "knet";
   has_token_apart_ = has_token_apart(reading.info.transport);
   if (reading.device) {
-    locate(*reading.device);
+    device_.locate(*reading.device, current_moment().steady);
   }
   if (groups_.links) {
     reading.redundant_rings = configuration.redundant_rings();
@@ -290,19 +289,26 @@ void Readings::compare_file(const Request& request, const Report& report) {
   if (votes_ && self_ && votes_->nodes.contains(*self_)) {
     nodes.own_votes = votes_->nodes.at(*self_).votes;
   }
-  report(NextStartRead{.next = next_start_.of(request.file, configuration_->in_force(), nodes)});
+  report(NextStartRead{.next = with_located_device(
+                           next_start_.of(request.file, configuration_->in_force(), nodes))});
 }
 
-// At each reading, because a floating address moves.
-void Readings::locate(DeviceConfiguration& device) {
-  const auto addresses = device_host_.addresses_of(device.host, current_moment().steady);
-  device.is_lookup_pending = !addresses;
-  device.addresses = addresses.value_or(config::HostLookup::Addresses{});
-  const auto is_here = [this](const std::string& host) {
-    return config::is_this_machine(host).value_or(is_device_here_);
-  };
-  is_device_here_ = is_here(device.host) || std::ranges::any_of(device.addresses, is_here);
-  device.is_this_machine = is_device_here_;
+// The checks judge a file only if it differs from what is in force.
+Shared<NextStart> Readings::with_located_device(Shared<NextStart> next) {
+  if (!next->device || next->changes.empty()) {
+    return next;
+  }
+  const bool is_new =
+      std::ranges::count(next->changes, "quorum.device.net.host", &SettingChange::key) > 0;
+  NextStart located = *next;
+  (is_new ? next_device_ : device_).locate(*located.device, current_moment().steady);
+  if (is_new && located.device->is_lookup_pending) {
+    return NextStart{.file = next->file,
+                     .not_compared = "a name server has not answered yet",
+                     .is_pending = true,
+                     .is_corosync_2 = next->is_corosync_2};
+  }
+  return located;
 }
 
 void Readings::read_cfg(SteadyTime now, bool urgent, const Report& report) {

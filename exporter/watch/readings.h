@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-#include "config/host_lookup.h"
+#include "config/device_locator.h"
 #include "config/next_start.h"
 #include "model/events.h"
 #include "watch/attempts.h"
@@ -102,7 +102,8 @@ class Readings {
   [[nodiscard]] config::Observed observe(const Request& request);
   void read_votes_again(const Request& request);
   void compare_file(const Request& request, const Report& report);
-  void locate(model::DeviceConfiguration& device);
+  [[nodiscard]] model::Shared<model::NextStart> with_located_device(
+      model::Shared<model::NextStart> next);
   void read_cfg(SteadyTime now, bool urgent, const Report& report);
   // Returns the links to the other nodes. REQUIRES: `cfg_` is connected.
   [[nodiscard]] std::vector<model::LinkId> read_reachability(model::NodeId self, SteadyTime now,
@@ -146,8 +147,8 @@ class Readings {
   std::shared_ptr<const config::File> looked_for_;  // by `configuration_`
   config::NextStartCache next_start_;
   ClearedCounters cleared_;
-  config::HostLookup device_host_;
-  bool is_device_here_ = false;
+  config::DeviceLocator device_;
+  config::DeviceLocator next_device_;                 // if corosync.conf has another host
   std::optional<model::Crypto> unconfigured_crypto_;  // in force if the configuration does not say
   std::vector<model::NodeId> configured_;             // nodes in the nodelist
   std::vector<model::LinkId> links_;                  // to the other nodes

@@ -3,6 +3,8 @@
 """The checks of the configuration on real corosyncs: each check beside a configuration that it must not report,
 the configurations of the vendors' tools, and reloads."""
 
+import pathlib
+import re
 import sys
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
@@ -205,6 +207,60 @@ class Reloads(case.ClusterCase):
         self.assert_finds(exporter, {'will_not_start': 'warning', 'restart_changes': 'warning'})
         self.lab.reload(self.lab.conf())
         wait_until(lambda: exporter.status()['configuration']['complete'], case.READ_SECONDS, 'it checks again')
+
+
+class Edits(case.ClusterCase):
+    NODES = 2
+    LINKS = 2
+    CONF = {'quorum': {'two_node': 1}}
+
+    def finding_about(self, exporter, text, number):
+        """The line with the number shows that the exporter has read this text."""
+        def finding():
+            found = {one['check']: one for one in exporter.status().get('configuration', {}).get('findings', ())}
+            said = '{message} {advice}'.format(**found['restart_changes']) if 'restart_changes' in found else ''
+            return f'to "{number}"' in said and said
+        (self.lab.etc(1) / 'corosync.conf').write_text(f'{text}totem {{\nnetmtu: {number}\n}}\n')
+        return wait_until(finding, case.READ_SECONDS, 'the edit is found')
+
+    def test_an_edit_that_adds_a_warning_is_not_to_be_applied(self):
+        pair = conf(2, **self.CONF)
+        edits = {
+            'will_not_start': [conf(2, device=device(votes=1), **self.CONF), pair.replace('version: 2', 'version: 3')],
+            'restart_changes': [],
+            'node_listed_twice': [pair.replace('name: node2', 'name: node1')],
+            'loopback_address': [pair.replace('10.77.1.2', '127.0.0.2'), pair.replace('10.77.1.2', 'localhost')],
+            'expected_votes_too_low': [conf(3, quorum={'expected_votes': 1})],
+            'expected_votes_too_high': [conf(2, quorum={'two_node': 1, 'expected_votes': 3})],
+            'option_disabled': [conf(3, quorum={'auto_tie_breaker': 1})],
+            'slower_than_watchdog': [conf(2, totem={'token': 30000}, **self.CONF),
+                                     conf(2, device=device(votes=1, timeout=50000, sync_timeout=60000))],
+            'consensus_too_short': [conf(3, totem={'consensus': 1500})],
+            'two_node_with_more_nodes': [conf(3, **self.CONF)],
+            'tie_breaker_unsafe': [conf(2, quorum={'auto_tie_breaker': 1, 'auto_tie_breaker_node': '2 1'})],
+            'qnetd_on_a_node': [conf(2, device=device(host=host, votes=1)) for host in ('10.77.1.2', 'localhost')],
+            'no_fault_tolerance': [conf(2)],
+            'even_votes': [conf(4)],
+            'device_does_not_fit': [conf(3, device=device(votes=1))],
+            'last_man_standing_unsafe': [conf(3, quorum={'last_man_standing': 1})],
+            'two_node_without_wait_for_all': [conf(2, quorum={'two_node': 1, 'wait_for_all': 0})],
+            'single_link': [conf(2, links=1, **self.CONF)],
+            'not_encrypted': [conf(2, totem=PLAIN, **self.CONF)],
+        }
+        table = pathlib.Path(__file__).resolve().parents[2] / 'exporter/checks/table.cpp'
+        severities = dict(re.findall(r'\.name = "(\w+)",\s+\.severity = Severity::(\w+)', table.read_text()))
+        self.assertCountEqual(edits, severities)
+
+        self.addCleanup((self.lab.etc(1) / 'corosync.conf').write_text, self.lab.conf())
+        exporter = self.start_connected_exporter(1, WATCHDOG)
+        cases = [(check, text) for check, texts in edits.items() for text in texts]
+        for number, (check, text) in enumerate(cases, start=1400):
+            with self.subTest(check, number=number):
+                said = self.finding_about(exporter, text.replace('totem {', 'totem {\nip_version: ipv4'), number)
+                is_warning = severities[check] == 'warning'
+                self.assertEqual(re.findall(r'fails the check (\w+)', said), [check] if is_warning else [], said)
+                self.assertIn('Do not apply this file' if is_warning else ', or apply it.', said)
+                self.assertEqual('restart the whole cluster' in said, not is_warning, said)
 
 
 class UntilRestart(case.ClusterCase):

@@ -182,6 +182,15 @@ class ConfFileTest(LoneCase):
                 self.assertEqual(self.about_a_copy(text), set())
                 self.assertIn(checksum, self.once())
 
+    def test_a_broadcast_on_the_first_link_moves_the_port_of_the_second(self):
+        if IS_COROSYNC_2:
+            self.skipTest('it has no knet')
+        text = corosync_conf(2, 2, totem={'interface': {'linknumber': 0, 'broadcast': 'yes'}})
+        with lone_corosync.started(self.lab, 1, text):
+            self.assertIn('10.77.1.1:5407', self.lab.run(1, 'ss', '-uln'))
+            self.assertIsNotNone(self.lab.run(1, 'corosync-cfgtool', '-R'))
+            self.assertEqual(self.about_a_copy(text), set())
+
     def test_the_checksums_stay_the_same(self):
         """Otherwise CorosyncConfigsDiffer fires while the exporters of a cluster are upgraded."""
         if IS_COROSYNC_2:

@@ -1,9 +1,10 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""The exporter reads totem's keys by name, so its table must have each one that corosync has."""
+"""The exporter reads keys by name, so its table must have each one that corosync and its quorum device have."""
 
 import pathlib
 import re
+import shutil
 import sys
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
@@ -14,10 +15,10 @@ from configurations import Configuration
 from lab import IS_COROSYNC_2
 from waiting import wait_until
 
-TABLE = re.findall(r'\{of_(totem|link), "([\w.]+)", (\w+)\}',
-                   (pathlib.Path(__file__).resolve().parents[2] / 'exporter/config/known_keys.cpp').read_text())
+SOURCES = pathlib.Path(__file__).resolve().parents[2] / 'exporter/config'
+TABLE = re.findall(r'\{of_(totem|link), "([\w.]+)", (\w+)\}', (SOURCES / 'known_keys.cpp').read_text())
 KNOWN = {('totem.' if section == 'totem' else 'totem.interface.N.') + name for section, name, _ in TABLE} | {
-    'runtime.config.totem.' + name for section, name, when in TABLE if (section, when) == ('totem', 'by_reload')} | {
+    'runtime.config.totem.' + name for section, name, when in TABLE if section == 'totem' and when != 'at_start'} | {
     'totem.interface.N.member.N'}
 
 
@@ -71,26 +72,41 @@ class KnownKeysTest(case.ClusterCase):
             self.lab.reload(file.text())
             self.assertEqual(self.lacking(), set(), f'{name}, after a reload')
 
-    def test_a_name_that_only_the_file_has_is_compared_but_not_in_the_checksum(self):
-        def finding():
-            configuration = exporter.status()['configuration']
-            self.assertEqual(configuration.get('not_compared'), None)
-            return ''.join(one['message'] for one in configuration['findings'] if one['check'] == 'restart_changes')
+    def test_the_table_has_each_key_in_the_program_of_the_quorum_device(self):
+        program = pathlib.Path(shutil.which('corosync-qdevice')).read_bytes().decode('latin-1')
+        used = set(re.findall(r'\0(quorum\.device\.[a-z_.]*[a-z])(?=\0)', program))
+        self.assertIn('quorum.device.net.host', used)
+        self.assertEqual(used - set(re.findall(r'"([\w.]+)"', (SOURCES / 'known_keys.h').read_text())), set())
 
-        usual = self.start_connected_exporter(1, health.OFTEN)
-        checksum = usual.page().value('corosync_config_checksum')
-        usual.stop()
-        self.lab.restart(self.lab.conf(totem={'novel': 'old'}))
-        self.assertEqual(self.lacking(), {'totem.novel'})
-        file = self.lab.etc(1) / 'corosync.conf'
-        file.write_text(self.lab.conf(totem={'novel': 'new'}))
+    def wait_for_changes(self, exporter, pattern):
+        """Of restart_changes, after a whole reading that has compared the file."""
+        def matches():
+            configuration = exporter.status().get('configuration', {})
+            self.assertEqual(configuration.get('not_compared'), None)
+            self.assertRegex(''.join(f'{one["message"]} {one["advice"]}' for one in configuration.get('findings', ())
+                                     if one['check'] == 'restart_changes'), pattern)
+            return 'file' in configuration
+        exporter.fresh_page()
+        exporter.fresh_page()
+        wait_until(matches, case.READ_SECONDS, 'the file is compared')
+
+    def test_a_misspelt_line_that_is_corrected_and_reloaded_leaves_no_finding(self):
+        self.lab.restart(self.lab.conf(totem={'jion': 60}))
+        self.assertEqual(self.lacking(), {'totem.jion'})
         exporter = self.start_connected_exporter(1, health.OFTEN)
-        wait_until(lambda: 'totem.novel from "hidden" to "another hidden value"' in finding(), case.READ_SECONDS,
-                   'the edit is found')
-        file.write_text(self.lab.conf(totem={'novel': 'old'}))
-        wait_until(lambda: not finding(), case.READ_SECONDS, 'the file is what is in force')
-        self.assertEqual(exporter.page().value('corosync_config_checksum'), checksum)
+        self.wait_for_changes(exporter, '^$')
+        self.lab.reload(self.lab.conf(totem={'join': 60}))
+        self.wait_for_changes(exporter, '^$')
+
+    def test_the_heartbeat_needs_a_restart(self):
+        self.lab.restart(self.lab.conf())
+        exporter = self.start_connected_exporter(1, health.OFTEN)
+        for name in ('heartbeat_failures_allowed', 'max_network_delay'):
+            self.lab.reload(self.lab.conf(totem={name: 60}))
+            self.wait_for_changes(exporter, rf'totem.{name} from "\d+" to "60".*more than a reload')
+        self.lab.reload(self.lab.conf())
+        self.wait_for_changes(exporter, '^$')
 
 
 if __name__ == '__main__':
-    case.main()
+    case.main('corosync-qdevice')

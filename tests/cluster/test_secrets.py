@@ -92,18 +92,23 @@ class SecretsTest(MaintenanceCase):
         for file in storage.iterdir():
             self.assert_clean(file.read_text(), file)
 
-    def test_of_corosync_conf(self):
-        def changes():
-            findings = exporter.status().get('configuration', {}).get('findings', ())
-            return ''.join(one['message'] for one in findings if one['check'] == 'restart_changes')
+    def edit(self, exporter, text, words):
+        def findings():
+            return ''.join(one['message'] for one in exporter.status().get('configuration', {}).get('findings', ()))
 
+        (self.lab.etc(1) / 'corosync.conf').write_text(text)
+        wait_until(lambda: words in findings(), case.READ_SECONDS, f'a finding names {words}', pause=0.02)
+        self.assert_all_clean(exporter)
+
+    def start_recording_exporter(self):
+        return self.start_exporter(1, health.OFTEN, '--log.level=debug', f'--storage.path={self.home}/record')
+
+    def test_of_corosync_conf(self):
         def edit(text, words):
-            (self.lab.etc(1) / 'corosync.conf').write_text(text)
-            wait_until(lambda: words in changes(), case.READ_SECONDS, f'the finding names {words}', pause=0.02)
-            self.assert_all_clean(exporter)
+            self.edit(exporter, text, words)
 
         self.lab.restart(self.plain_conf())
-        exporter = self.start_exporter(1, health.OFTEN, '--log.level=debug', f'--storage.path={self.home}/record')
+        exporter = self.start_recording_exporter()
         checksum = wait_until(lambda: exporter.page().series(CHECKSUM), case.READ_SECONDS, 'there is a checksum')
         # One at a time, because a finding names only the first changes.
         lines = [('totem {', f'key: {self.secret(256)}')]
@@ -111,7 +116,7 @@ class SecretsTest(MaintenanceCase):
         for number, (section, name) in enumerate(self.places()):
             lines.append((section, f'{name}: {self.secret()}'))
             edit(self.conf_with([lines[-1], ('totem {', f'join: {100 + number}')]), f'to "{100 + number}"')
-        edit(self.conf_with([('heuristics {', f'{self.secret()}:@host/ping')]), 'an unknown line of')
+        edit(self.conf_with([('heuristics {', f'{self.secret()}:@host/ping'), ('totem {', 'join: 99')]), 'to "99"')
         for start in ('', '/'):
             edit(self.conf_with([('totem {', f'keyfile: {start}{self.secret(256)}\njoin: 7{len(start)}')]),
                  f'to "7{len(start)}"')
@@ -121,6 +126,35 @@ class SecretsTest(MaintenanceCase):
         exporter.wait_for('corosync_exporter_connects_total', 2)
         wait_until(lambda: exporter.page().series(CHECKSUM) == checksum, case.READ_SECONDS, 'the checksum is the same')
         edit(self.plain_conf(), 'from "hidden" to unset')
+        self.assert_commands_clean()
+
+    def test_behind_a_value_of_corosync_conf(self):
+        """After a comment sign, or in the next line, if the line break is lost."""
+        def rests():
+            return f' # {self.secret()}', f'  key: {self.secret()}', f'\texec_ping: curl {self.secret()}'
+
+        self.lab.restart(self.plain_conf())
+        exporter = self.start_recording_exporter()
+        conf = self.conf_with([('totem {', 'crypto_model: nss\nkeyfile: /etc/corosync/authkey'),
+                               ('net {', 'algorithm: lms')]).replace('device {\n', 'device {\nmodel: net\n')
+        values = list(re.finditer(r'(?m)^ *\w+: .*', conf))
+        self.assertGreater(len(values), 15)
+        for value, rest in ((value, rest) for value in values for rest in rests()):
+            with self.subTest(value[0] + rest):
+                (self.lab.etc(1) / 'corosync.conf').write_text(self.plain_conf())
+                wait_until(lambda: 'restart_changes' not in (page := exporter.get('/').body)
+                           and 'will_not_start' not in page and 'not compared' not in page,
+                           case.READ_SECONDS, 'the last edit is undone', pause=0.02)
+                # One of the two findings names the file.
+                self.edit(exporter, conf[:value.end()] + rest + conf[value.end():], '/etc/corosync/corosync.conf')
+                if rest.startswith('  key'):
+                    self.assert_commands_clean()
+
+        # Corosync itself takes these.
+        loaded = self.conf_with([('net {', f'algorithm: lms{rests()[0]}')]).replace('mode: on', f'mode: on{rests()[2]}')
+        self.lab.reload(loaded)
+        self.assertIn(MARKER, self.lab.cmap(1)['quorum.device.heuristics.mode'])
+        self.edit(exporter, self.plain_conf(), 'mode from "on\t…"')
         self.assert_commands_clean()
 
     def web_configs(self):

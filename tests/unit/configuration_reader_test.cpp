@@ -240,46 +240,13 @@ TEST_F(ConfigurationReaderTest, ReadsEachKeyOfTheTableAndAllMembers) {
   }
 }
 
-class UnknownLineTest : public ConfigurationReaderTest {
- protected:
-  static void reload(const config::Keys& lines) {
-    fake_corosync::change([&](Cluster& cluster) {
-      cluster.cmap.insert(lines.begin(), lines.end());
-      cluster.cmap["config.reload_status"] = std::int32_t{CS_OK};
-    });
-  }
-  std::optional<std::string> in_force_with(const config::Keys& file) {
-    reader_.look_for(file);
-    reader_.see_file(file);
-    (void)reader_.cluster({});
-    return config::text_in(reader_.in_force()->keys, "totem.novel");
-  }
-
-  const config::Keys without{{"totem.version", "2"}};
-  const config::Keys with{{"totem.version", "2"}, {"totem.novel", "7"}};
-  const std::string stored = config::concealed("totem.novel", "7");
-};
-
-TEST_F(UnknownLineTest, IsInForceEvenIfTheFileComesAfterTheFirstReading) {
-  reload(with);
-  const auto checksum = settings_of(reader_).checksum;
-  ASSERT_NE(checksum, std::nullopt);
-  EXPECT_EQ(in_force_with(with), stored);
-  EXPECT_EQ(reader_.settings().checksum, checksum);
-}
-
-TEST_F(UnknownLineTest, IsInForceIfItReturnsToTheFileWithoutAReload) {
-  fake_corosync::change([](Cluster& cluster) { cluster.cmap["totem.novel"] = "7"; });
-  EXPECT_EQ(in_force_with(without), std::nullopt);
-  EXPECT_EQ(in_force_with(with), stored);
-}
-
-TEST_F(UnknownLineTest, IsNotKnownToBeInForceAfterAReloadThatAddsIt) {
+TEST_F(ConfigurationReaderTest, ReadsTheCommandsThatAFileNames) {
+  const std::string key = "quorum.device.heuristics.exec_ping";
+  fake_corosync::change([&](Cluster& cluster) { cluster.cmap[key] = "ping"; });
   (void)reader_.cluster({});
-  EXPECT_EQ(in_force_with(without), std::nullopt);
-  reload(with);
-  EXPECT_EQ(in_force_with(with), std::nullopt);
-  EXPECT_EQ(config::text_in(reader_.in_force()->loaded, "totem.novel"), stored);
+  reader_.look_for({{key, ""}});
+  (void)reader_.cluster({});
+  EXPECT_EQ(config::text_in(reader_.in_force()->keys, key), config::concealed(key, "ping"));
 }
 
 TEST_F(ConfigurationReaderTest, AQuorumDeviceExistsAsLongAsItHasAModel) {

@@ -3,6 +3,7 @@
 // tests/cluster/test_checks.py and test_checks_at_start.py compare the checks with corosync itself.
 #include <gmock/gmock.h>
 
+#include <algorithm>
 #include <optional>
 #include <set>
 #include <string>
@@ -510,10 +511,87 @@ TEST(ChecksTest, NothingAdvisesAReloadOrARestartWhileCorosyncWillNotStart) {
 }
 
 TEST(ChecksTest, NorDoesAnotherFindingWhileANodeIsListedTwice) {
-  const Configured cluster = two().on_disk(
+  const Configured cluster = two().crypto(plain()).on_disk(
       {.changes = {{}}, .is_parsed = true, .listed_twice = ListedTwice{.value = "2"}});
-  EXPECT_THAT(sentences({"restart_changes", cluster}),
+  EXPECT_THAT(sentences({"not_encrypted", cluster}),
               ::testing::EndsWith(". First correct what keeps a node from starting."));
+}
+
+// An edited corosync.conf with the settings of this cluster.
+NextStart file_of(const Configured& cluster) {
+  NextStart file{.changes = {{}},
+                 .is_parsed = true,
+                 .quorum = cluster.quorum,
+                 .device = cluster.device,
+                 .nodes = cluster.running.nodes,
+                 .listed_twice = cluster.running.listed_twice,
+                 .configured_token = cluster.running.configured_token,
+                 .token_timeout = cluster.running.token_timeout,
+                 .consensus_timeout = cluster.running.consensus_timeout};
+  for (auto number = static_cast<std::uint32_t>(file.nodes.size()) + 1;
+       number <= cluster.quorum.node_votes.size(); ++number) {
+    file.nodes.push_back({.id = id(number), .name = "node" + std::to_string(number)});
+  }
+  return file;
+}
+
+Names warnings_of(const Configured& cluster) {
+  Names names;
+  for (const Finding& finding : review(cluster.story()).value_or(Review{}).findings) {
+    if (finding.severity == Severity::warning) {
+      names.push_back(finding.check);
+    }
+  }
+  return names;
+}
+
+TEST(ChecksTest, AnEditGetsEachWarningThatItWouldGetInForceAndIsThenNotApplied) {
+  using ::testing::HasSubstr;
+  std::set<std::string_view> named{"restart_changes"};
+  int number = 0;
+  for (const Case& row : cases()) {
+    SCOPED_TRACE("case " + std::to_string(++number));
+    if (row.cluster.file || row.cluster.in_force) {
+      continue;  // no file alone leads there
+    }
+    const Names warnings = warnings_of(row.cluster);
+    const Configured edited = three().crypto(plain()).on_disk(file_of(row.cluster));
+    const std::string said = sentences({"restart_changes", edited});
+    for (const Check& check : all_checks()) {
+      EXPECT_EQ(said.find("fails the check " + std::string{check.name} + ".") != std::string::npos,
+                std::ranges::count(warnings, check.name) > 0)
+          << check.name << ": " << said;
+    }
+    named.insert(warnings.begin(), warnings.end());
+    for (const char* const check : {"restart_changes", "not_encrypted"}) {
+      const std::string advice = sentences({check, edited});
+      const auto holds_back = AllOf(::testing::ContainsRegex("but correct it|First correct"),
+                                    Not(::testing::ContainsRegex("apply it|cfgtool|restart the")));
+      EXPECT_EQ(::testing::Value(advice, holds_back), !warnings.empty()) << advice;
+    }
+
+    // The same file is no news beside its own warnings, and a sound one mends them.
+    for (const Configured& file : {row.cluster, three()}) {
+      EXPECT_THAT(sentences({"restart_changes", Configured{row.cluster}.on_disk(file_of(file))}),
+                  Not(HasSubstr("fails the check")));
+    }
+  }
+  for (const Check& check : all_checks()) {
+    EXPECT_EQ(named.contains(check.name), check.severity == Severity::warning) << check.name;
+  }
+}
+
+TEST(ChecksTest, TheAdviceOnSuchAnEditIsThatOfItsCheckUnlessThatIsIgnored) {
+  const Configured cluster = two().with(two_node).on_disk(file_of(three().with(two_node)));
+  EXPECT_THAT(sentences({"restart_changes", cluster}),
+              ::testing::EndsWith(
+                  "With that option, a node that is cut off keeps its quorum. Do not apply this "
+                  "file, but correct it. Remove two_node. Then read this finding again."));
+  EXPECT_THAT(review(cluster.story(), {.ignored = {"two_node_with_more_nodes"}})
+                  .value()
+                  .findings.at(0)
+                  .advice,
+              ::testing::HasSubstr("or apply it"));
 }
 
 TEST(ChecksTest, EachHasCasesOfBothKinds) {

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "config/comparison.h"
 
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <string>
 
 #include "config/configuration_checksum.h"
+#include "config/defaults.h"
 #include "config/secrets.h"
 #include "config/this_machine.h"
 
@@ -74,8 +76,8 @@ std::string changes(const InForce& now, const Keys& next, const Nodes& nodes = {
 }
 
 TEST(ComparisonTest, EachSettingCountsUnlessItIsKnownToBeHarmless) {
-  EXPECT_EQ(changes(started(), {{"totem.token", "5000"}, {"totem.novel", "1"}}),
-            "totem.novel: - > hidden;totem.token: 3000 > 5000;");
+  EXPECT_EQ(changes(started(), {{"totem.token", "5000"}, {"totem.join", "60"}}),
+            "totem.join: 50 > 60;totem.token: 3000 > 5000;");
   EXPECT_EQ(changes(started(), {{"totem.transport", "knet"},
                                 {"totem.cluster_uuid", "a"},
                                 {"totem.interface.0.mcastport", "5405"},
@@ -159,17 +161,43 @@ TEST(ComparisonTest, CorosyncWritesTheNetworkOfAnyLinkItself) {
 TEST(ComparisonTest, ShowsNoSecret) {
   EXPECT_EQ(changes(started({{"totem.key", "old"}}), {{"totem.key", "new"}}),
             "totem.key: hidden > another hidden value;");
-  for (const std::string key :
-       {"totem.key_old", "totem.Key", "totem.Password", "totem.interface.novel", "quorum.novel",
-        "nodelist.novel", "quorum.device.heuristics.exec_a",
-        "quorum.device.heuristics.exec-ping"}) {
-    EXPECT_EQ(changes(started({{key, "old"}}), {}), key + ": hidden > -;");
-    EXPECT_EQ(changes(started({{key, "old"}}), {{key, "old"}}), "") << key;
-    EXPECT_EQ(checksum_of(with({{key, "old"}}), Dialect::v3), checksum_of(with({}), Dialect::v3));
+  const std::string key = "quorum.device.heuristics.exec_a";
+  EXPECT_EQ(changes(started({{key, "old"}}), {}), key + ": hidden > -;");
+  EXPECT_EQ(changes(started({{key, "old"}}), {{key, "old"}}), "");
+  EXPECT_EQ(checksum_of(with({{key, "old"}}), Dialect::v3), checksum_of(with({}), Dialect::v3));
+}
+
+TEST(ComparisonTest, ShowsNoValueBeyondACommentOrTheNameOfTheNextLine) {
+  const std::string key = "quorum.device.net.host";
+  for (const auto& [value, shown] : Keys{{"a # b", "a …"},
+                                         {"a\t#b", "a\t…"},
+                                         {"# b", "…"},
+                                         {"a  key: b", "a  …"},
+                                         {"a b https://c", "a b …"},
+                                         {"akey: b", "…"},
+                                         {"fd00::1 key:b", "fd00::1 …"},
+                                         {"a#b c", "a#b c"},
+                                         {"fd00::1%eth0", "fd00::1%eth0"},
+                                         {"::ffff:10.0.0.1", "::ffff:10.0.0.1"}}) {
+    EXPECT_EQ(changes(started(), {{key, value}}), fmt::format("{}: - > {};", key, shown));
+    EXPECT_EQ(changes(started({{key, value}}), {}), fmt::format("{}: {} > -;", key, shown));
   }
-  EXPECT_EQ(changes(started(), {{"nodelist.node.1.ipmi", "new"}}), "ipmi of beta: - > hidden;");
-  EXPECT_EQ(changes(started(), {{"quorum.device.heuristics.sk_live_1", "@host/ping"}}),
-            "an unknown line of quorum.device.heuristics: - > hidden;");
+}
+
+TEST(ComparisonTest, ANameInForceStaysWholeAndThatOfTheFileDoesNot) {
+  EXPECT_EQ(
+      changes(started({{"totem.cluster_name", "lab # a"}}), {{"totem.cluster_name", "lab # b"}}),
+      "totem.cluster_name: lab # a > lab …!;");
+  EXPECT_EQ(
+      changes(started(), {{"nodelist.node.1.name", "b key: c"}, {"nodelist.node.2.name", "d # e"}}),
+      "name of beta: - > b …;d …: not in the node list > in it;");
+}
+
+TEST(ComparisonTest, TheTieBreakerOfTheActivePartitionIsShownAndCountsInTheChecksum) {
+  const std::string key = "quorum.device.net.keep_active_partition_tie_breaker";
+  EXPECT_EQ(changes(started(), {{key, "off"}}), key + ": on > off;");
+  EXPECT_NE(checksum_of(with({{key, "off"}}), Dialect::v3), checksum_of(with({}), Dialect::v3));
+  EXPECT_EQ(checksum_of(with({{key, "on"}}), Dialect::v3), checksum_of(with({}), Dialect::v3));
 }
 
 TEST(ComparisonTest, ShowsTheValuesThatCorosyncKnows) {
@@ -391,6 +419,32 @@ TEST(InForceTest, AReloadDoesNotMakeMulticastABroadcast) {
   const Observed observed{.bound = {{{"10.0.0.1", 5404}, {"239.192.2.214", 5405, true}}}};
   EXPECT_EQ(changes(found_after_a_reload(next, observed), next),
             "totem.interface.0.broadcast: no > yes!;");
+}
+
+TEST(InForceTest, ABroadcastAlsoMovesThePortsOfTheLaterLinks) {
+  const auto port = [](int link, int broadcasting) {
+    return default_of({{link_prefix(broadcasting) + "broadcast", "yes"}},
+                      link_prefix(link) + "mcastport", Dialect::v3);
+  };
+  EXPECT_EQ(port(1, 0), "5407");
+  EXPECT_EQ(port(1, 1), "5407");
+  EXPECT_EQ(port(1, 2), "5406");
+}
+
+TEST(InForceTest, AReloadDoesNotApplyTheHeartbeatAlthoughItsCopyChanges) {
+  for (const std::string name : {"heartbeat_failures_allowed", "max_network_delay"}) {
+    const std::string key = "totem." + name;
+    const std::string usual = default_of({}, key, Dialect::v3).value();
+    const InForce before = started({{"runtime.config." + key, usual}});
+    const InForce after = reloaded(before, {{key, "60"}, {"runtime.config." + key, "60"}});
+    EXPECT_EQ(changes(after, {{key, "60"}}), fmt::format("{}: {} > 60!;", key, usual));
+    EXPECT_EQ(checksum_with(after, {}), checksum_with(before, {}));
+    EXPECT_EQ(checksum_with(without_memory(after), {}), std::nullopt);
+
+    const InForce late = without_memory(reloaded(before, {{"runtime.config." + key, usual}}));
+    EXPECT_EQ(checksum_with(late, {}), checksum_with(before, {}));
+    EXPECT_EQ(late.unproven, std::set<std::string>{});
+  }
 }
 
 TEST(InForceTest, WhatCannotBeObservedIsUnknown) {

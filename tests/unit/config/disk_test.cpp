@@ -183,10 +183,10 @@ TEST_F(DiskTest, SaysWhyAFileWasNotRead) {
   EXPECT_EQ(why(write("large", std::string(largest_file + 1, '\n'))), "it is larger than 1 MiB");
   std::string settings;
   for (std::size_t i = 0; i < most_settings; ++i) {
-    settings += "totem.line" + std::to_string(i) + ": a\n";
+    settings += "quorum.device.heuristics.exec_" + std::to_string(i) + ": a\n";
   }
   EXPECT_EQ(why(write("many", settings)), "");
-  EXPECT_EQ(why(write("more", settings + "totem.last: a")), "it has more than 5000 settings");
+  EXPECT_EQ(why(write("more", settings + "totem.key: a")), "it has more than 5000 settings");
   EXPECT_EQ(why(root / "pipe"), "it is a pipe");
   EXPECT_EQ(why(root), "Is a directory");
   EXPECT_EQ(why(root / "none"), "the exporter sees no such file");

@@ -54,7 +54,7 @@ class NextStartTest : public ::testing::Test {
 TEST_F(NextStartTest, TheFileOfTheStartHasNoFindingWhateverItSeemsToSay) {
   for (const char* const line :
        {"crypto_cipher: future", "token = 5", "netmtu: 1200\ntoken: 5000", "version: 3",
-        "}\nquorum {\ntwo_node: 1\ndevice {\nmodel: a\n}\nb: 1"}) {
+        "}\nquorum {\ntwo_node: 1\ndevice {\nmodel: a\n}\nwait_for_all: 0\nallow_downscale: 1"}) {
     EXPECT_NE(found(file(text(line))), "") << line;
     const model::NextStart next = next_start_of(file(text(line), Origin::same_file), &state, nodes);
     EXPECT_EQ(next.error, std::nullopt) << line;
@@ -76,10 +76,38 @@ TEST_F(NextStartTest, ButItsNamesCountAndWhatAToolHasSet) {
 }
 
 TEST_F(NextStartTest, TheTextOfTheStartIsComparedAfterAReload) {
-  const File same = file(text("novel: 1"), Origin::same_text);
+  const File same = file(text("netmtu: 1200"), Origin::same_text);
   EXPECT_EQ(found(same), "");
   reload(text());
-  EXPECT_EQ(found(same), R"(totem.novel from unset to "hidden")");
+  EXPECT_EQ(found(same), R"(totem.netmtu from "65536" to "1200")");
+}
+
+TEST_F(NextStartTest, ALineThatCorosyncDoesNotKnowIsNotStored) {
+  const Parsed plain = parse(text(), Dialect::v3);
+  const Parsed more =
+      parse(text() +
+                "totem {\ntokn: 1\ninterface {\nnovel: 1\n}\n}\n"
+                "nodelist {\nnovel: 1\nnode {\nipmi: a\n}\n}\n"
+                "quorum {\nnovel: 1\ndevice {\nheuristics {\nsk_live:@host\n}\n}\n}\n",
+            Dialect::v3);
+  EXPECT_EQ(more, plain);
+}
+
+TEST_F(NextStartTest, TheTimeoutsOfTheFileFollowTheDefaultOfThisCorosync) {
+  using namespace std::chrono_literals;
+  state.loaded["runtime.config.totem.token"] = "1000";
+  const auto next =
+      next_start_of(file(text("", "node {\nnodeid: 3\nring0_addr: 10.0.0.3\n}\n")), &state, nodes);
+  EXPECT_EQ(next.configured_token, 1000ms);
+  EXPECT_EQ(next.token_timeout, 1650ms);
+  EXPECT_EQ(next.consensus_timeout, 1980ms);
+}
+
+TEST_F(NextStartTest, ANameWithTheAddressOfAnotherEntryListsItTwice) {
+  File next = file(text());
+  EXPECT_EQ(next_start_of(next, &state, nodes).listed_twice, std::nullopt);
+  next.hosts["beta"] = {"10.0.0.1"};
+  EXPECT_EQ(next_start_of(next, &state, nodes).listed_twice.value().value, "10.0.0.1");
 }
 
 TEST_F(NextStartTest, ACipherThatCorosyncHasLoadedIsNoError) {
@@ -176,7 +204,13 @@ TEST_F(NextStartTest, AnEntryWithoutAnIdKeepsTheOneThatCorosyncHasMadeFromItsAdd
   const std::string one = "ring0_addr: 10.0.0.1";
   const std::string beta = "ring0_addr: beta";
   start(udpu(one + "\nnodeid: 167772161", beta + "\nnodeid: 167772162"));
-  const auto loaded = listed_nodes(state.loaded, Dialect::v3);
+  const auto loaded_nodes = [&] {
+    auto listed = listed_nodes(state.loaded, Dialect::v3);
+    listed.at(0).links.at(0).resolved = "10.0.0.1";
+    listed.at(1).links.at(0).resolved = "10.0.0.2";
+    return listed;
+  };
+  const auto loaded = loaded_nodes();
   EXPECT_EQ(next(one, beta).nodes, loaded);
   EXPECT_EQ(next(one, beta).quorum, quorum_options(state.loaded, loaded));
   EXPECT_EQ(next(beta, one).nodes.at(0).id, loaded.at(1).id);
@@ -185,7 +219,7 @@ TEST_F(NextStartTest, AnEntryWithoutAnIdKeepsTheOneThatCorosyncHasMadeFromItsAdd
   EXPECT_EQ(next(one, beta + "\nnodeid: 2").nodes.at(1).id, model::NodeId{2});
 
   start(udpu(one, beta));
-  EXPECT_EQ(next(one, beta).nodes, listed_nodes(state.loaded, Dialect::v3)) << "before 3.1.5";
+  EXPECT_EQ(next(one, beta).nodes, loaded_nodes()) << "before 3.1.5";
 
   start(udpu(one + "\nnodeid: 1", beta + "\nnodeid: 1084771581"));
   const model::NextStart lost = next(one + "\nnodeid: 1", beta);
