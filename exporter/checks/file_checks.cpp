@@ -88,8 +88,8 @@ std::optional<Problem> restart_changes(const Facts& facts) {
       fmt::format("With {}, a restart of this node would change {}.", source, changes_of(*next));
   // What prevents a start already has a finding of its own.
   for (const auto& [check, severity, problem] : facts.added_by_file) {
-    message += fmt::format(" That file fails the check {}.{}", check,
-                           problem.prevents_start ? "" : " With it: " + problem.message);
+    message += fmt::format(" That file fails the check {}{}", check,
+                           problem.prevents_start ? "." : ": " + problem.message);
   }
   return Problem{.message = std::move(message), .advice = advice_on_changes(facts, *next)};
 }

@@ -6,9 +6,11 @@
 #include <memory>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "base/clock.h"
 #include "base/snapshot_cell.h"
+#include "checks/review.h"
 #include "config/next_start.h"
 #include "exposition/families.h"
 #include "exposition/renderer.h"
@@ -158,6 +160,32 @@ void status_as_json(benchmark::State& bench) {
   }
 }
 
+// A part of the status.
+void notes_of_members(benchmark::State& bench) {
+  const auto snapshot = snapshot_of(bench);
+  const SteadyTime now = current_moment().steady;
+  for (auto _ : bench) {
+    benchmark::DoNotOptimize(concerns_about_each(View{snapshot->state, now}, now, {}));
+  }
+}
+
+// The checks, while corosync.conf has these differences from what is in force.
+void time_checks(benchmark::State& bench, std::vector<SettingChange> changes) {
+  ClusterState state = snapshot_of(bench)->state;
+  const RunningConfiguration running = *state.present->running;
+  state.present->next_start = NextStart{.changes = std::move(changes),
+                                        .is_parsed = true,
+                                        .quorum = running.quorum,
+                                        .nodes = running.nodes};
+  const View view{
+      state, Known{.present = true, .votes = true, .configuration = true, .reachability = true}};
+  for (auto _ : bench) {
+    benchmark::DoNotOptimize(checks::review_of(view, {}));
+  }
+}
+void checks_without_edit(benchmark::State& bench) { time_checks(bench, {}); }
+void checks_of_an_edit(benchmark::State& bench) { time_checks(bench, {{.key = "totem.join"}}); }
+
 // A corosync.conf is parsed and compared.
 void file_of_nodes(benchmark::State& bench) {
   std::string text = "totem {\nversion: 2\n}\nnodelist {\n";
@@ -197,6 +225,9 @@ BY_NODES(families);
 BY_NODES(page_of_new_state);
 BY_NODES(page_of_same_state);
 BY_NODES(status_as_json);
+BY_NODES(notes_of_members);
+BY_NODES(checks_without_edit);
+BY_NODES(checks_of_an_edit);
 BY_NODES(file_of_nodes);
 BY_NODES(foreign_record);
 // NOLINTEND

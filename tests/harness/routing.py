@@ -80,7 +80,7 @@ def _open_tunnel(holder):
 def vpn(lab, hub, server=None):
     """Replaces the switch for link 0. As with WireGuard, each node has one tunnel, and all packets pass the hub.
 
-    `server`: an address on the switch, which only the hub reaches directly. Yields a function that switches the hub off.
+    `server`: an address on the switch that only the hub reaches directly. Yields a function that switches the hub off.
     """
     with contextlib.ExitStack() as stack:
         ends = {node: _open_tunnel(lab.holder(node)) for node in lab.nodes}

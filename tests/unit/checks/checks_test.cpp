@@ -558,7 +558,7 @@ TEST(ChecksTest, AnEditGetsEachWarningThatItWouldGetInForceAndIsThenNotApplied) 
     const Configured edited = three().crypto(plain()).on_disk(file_of(row.cluster));
     const std::string said = sentences({"restart_changes", edited});
     for (const Check& check : all_checks()) {
-      EXPECT_EQ(said.find("fails the check " + std::string{check.name} + ".") != std::string::npos,
+      EXPECT_EQ(said.find("fails the check " + std::string{check.name}) != std::string::npos,
                 std::ranges::count(warnings, check.name) > 0)
           << check.name << ": " << said;
     }
