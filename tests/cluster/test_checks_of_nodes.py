@@ -77,8 +77,10 @@ class ListedTwice(CopyCase):
         if not IS_COROSYNC_2:  # only knet reports the address of a node that never joined
             for node in self.lab.nodes:
                 self.write_hosts(node, spare='10.77.0.4')
-            self.reload_with_copy(('nodeid: 4', 'nodeid: 5'), ('node4', 'node5'), ('10.77.0.4', 'spare'))
-            self.assert_says(exporter, 'node_listed_twice', 'the address 10.77.0.4 twice (ids 4 and 5)')
+            self.reload_with_copy(('nodeid: 4', 'nodeid: 6'), ('node4', 'node5'), ('10.77.0.4', 'spare'))
+            self.assert_says(exporter, 'node_listed_twice', 'the address 10.77.0.4 twice (ids 6 and 4)')
+            without_file = self.start_connected_exporter(1, OFTEN, '--corosync.config-file=/none')
+            self.assert_says(without_file, 'node_listed_twice', 'the address 10.77.0.4 twice (ids 4 and 6)')
 
 
 class IdTwice(CopyCase):

@@ -64,13 +64,13 @@ class ReloadCase(case.ClusterCase):
         self.exporter.fresh_page()
         wait_until(begins, case.READ_SECONDS, 'the card knows what a reload does')
 
-    def edit(self, conf, caution):
-        """Gives all nodes the file. The card and the advice on it must begin with the caution."""
+    def edit(self, conf, caution, advice=None):
+        """Gives all nodes the file. The card must begin with the caution, and by default so must the advice on it."""
         for node in self.lab.nodes:
             (self.lab.etc(node) / 'corosync.conf').write_text(conf)
         self.advice('restart_changes')
         self.assert_card_begins(caution)
-        self.assertRegex(self.advice('restart_changes'), '^Undo' if caution == SILENT else f'^{caution}')
+        self.assertRegex(self.advice('restart_changes'), advice or ('^Undo' if caution == SILENT else f'^{caution}'))
 
     def verdicts_of_reload(self, conf=None):
         """Each change of node 1's quorum."""
@@ -80,12 +80,12 @@ class ReloadCase(case.ClusterCase):
         self.lab.reload((self.lab.etc(1) / 'corosync.conf').read_text())
         return [quorate for _, quorate in verdicts(self.lab.log(1, since))]
 
-    def assert_reload_keeps(self, conf):
-        self.edit(conf, SILENT)
+    def assert_reload_keeps(self, conf, advice=None):
+        self.edit(conf, SILENT, advice)
         self.assertEqual(self.verdicts_of_reload(), [])
 
-    def assert_reload_ends(self, conf, caution=BRING_BACK):
-        self.edit(conf, caution)
+    def assert_reload_ends(self, conf, caution=BRING_BACK, advice=None):
+        self.edit(conf, caution, advice)
         self.assertEqual(self.verdicts_of_reload(), [False])
 
 
@@ -124,11 +124,13 @@ class OneExpectedVote(ReloadCase):
 
 class ExpectedVotes(ReloadCase):
     CONF = {'quorum': {'expected_votes': 3}}
+    CORRECT = '^Do not apply this file, but correct it. Remove expected_votes.'
 
     def test_lost_nodes_leave_the_file_and_expected_votes_must_go_with_them(self):
         self.stop(3, 2)
         self.force(1)
-        self.assert_reload_ends(corosync_conf(1, **self.CONF), ENDS + r'delete expected_votes in the same edit\.')
+        self.assert_reload_ends(corosync_conf(1, **self.CONF), ENDS + r'delete expected_votes in the same edit\.',
+                                self.CORRECT)
         self.force(1)
         self.assert_reload_keeps(corosync_conf(1))
 
@@ -139,7 +141,7 @@ class ExpectedVotes(ReloadCase):
             self.lab.start(2)
             return self.exporter.wait_for('corosync_members', 2)
         self.stop(3)
-        self.assert_reload_keeps(corosync_conf(2, quorum={'expected_votes': 3, 'two_node': 1}))
+        self.assert_reload_keeps(corosync_conf(2, quorum={'expected_votes': 3, 'two_node': 1}), self.CORRECT)
         self.assertEqual(self.advice('expected_votes_too_high'), 'Remove expected_votes.')
         restart()
         self.exporter.wait_for('corosync_votequorum_waiting_for_all', 1)
