@@ -68,7 +68,7 @@ class Comparison {
     }
     if (then && is_concealed(*then)) {
       then = hides_now ? "another hidden value" : "hidden";
-    } else if (then && name_in(key).ends_with("name")) {  // names are stored whole
+    } else if (then && is_stored_whole(key)) {
       then = without_rest(*then);
     }
     changes_.push_back({.setting = std::move(setting),

@@ -132,7 +132,10 @@ bool is_known(std::string_view key) {
   if (const auto node = parse_nodelist_key(key)) {
     return std::ranges::count(compared_node_fields, node->field) > 0;
   }
-  return is_known_in_totem(key) || std::ranges::count(compared_quorum_keys, key) > 0 ||
+  if (key.starts_with("totem.")) {  // corosync writes their copies itself
+    return is_known_in_totem(key);
+  }
+  return std::ranges::count(compared_quorum_keys, key) > 0 ||
          std::ranges::count(other_known_keys, key) > 0 || is_command(key);
 }
 

@@ -28,8 +28,11 @@ std::string concealed(std::string_view key, std::string value) {
   if (!is_public(key, value)) {
     return before_a_digest + std::to_string(std::hash<std::string>{}(value));
   }
-  const bool is_name = key == "totem.cluster_name" || name_in(key) == "name";
-  return is_name ? std::move(value) : without_rest(value);
+  return is_stored_whole(key) ? std::move(value) : without_rest(value);
+}
+
+bool is_stored_whole(std::string_view key) {
+  return key == "totem.cluster_name" || name_in(key) == "name";
 }
 
 bool is_concealed(std::string_view stored) { return stored.starts_with(before_a_digest); }

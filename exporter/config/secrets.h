@@ -14,9 +14,11 @@
 
 namespace corosync_exporter::config {
 
-// The value to store, whether it comes from cmap or from a file. The names of the cluster and of
-// its nodes stay whole, because they are labels.
+// The value to store, whether it comes from cmap or from a file.
 [[nodiscard]] std::string concealed(std::string_view key, std::string value);
+// The names of the cluster and of its nodes are, because they are labels. A message must cut those
+// of a file itself.
+[[nodiscard]] bool is_stored_whole(std::string_view key);
 [[nodiscard]] bool is_concealed(std::string_view stored);
 
 // The value with an ellipsis in place of a comment, or of what looks like the next line: `word:`.

@@ -87,6 +87,7 @@ TEST_F(NextStartTest, ALineThatCorosyncDoesNotKnowIsNotStored) {
   const Parsed more =
       parse(text() +
                 "totem {\ntokn: 1\ninterface {\nnovel: 1\n}\n}\n"
+                "runtime.config.totem.token: 5\n"
                 "nodelist {\nnovel: 1\nnode {\nipmi: a\n}\n}\n"
                 "quorum {\nnovel: 1\ndevice {\nheuristics {\nsk_live:@host\n}\n}\n}\n",
             Dialect::v3);
