@@ -128,6 +128,57 @@ TEST(NodeMissingTest, CountsOnlyTheTimeWithQuorum) {
   EXPECT_EQ(shown(pass(become(story, 20, ids({1, 2})), 3s), missing), 3);
 }
 
+const std::string rejoin_of_3 = R"(corosync_node_rejoin_ring{node_id="3",node="node3"})";
+
+Story& lose_3(Story& story, std::uint64_t sequence) {
+  return form(story, ring(1, sequence), true, ids({1, 2}), {}, ids({3}));
+}
+Story& get_3(Story& story, std::uint64_t sequence) {
+  return form(story, ring(1, sequence), true, ids({1, 2, 3}), ids({3}));
+}
+
+TEST(RejoinTest, NamesTheRingOfTheReturnWhileTheNodeIsAMember) {
+  Story story = started_with(ids({1, 2, 3}));
+  EXPECT_EQ(shown(lose_3(story, 12), rejoin_of_3), absent);
+  EXPECT_EQ(shown(get_3(pass(story, 1h), 16), rejoin_of_3), 16);
+  EXPECT_EQ(shown(story, R"(corosync_node_rejoin_ring{node_id="2",node="node2"})"), absent);
+  EXPECT_EQ(shown(become(story, 20, ids({1, 3})), rejoin_of_3), 16);
+  EXPECT_EQ(shown(become(story, 24, ids({1, 2})), rejoin_of_3), absent);
+  EXPECT_EQ(shown(get_3(story, 28), rejoin_of_3), 28);
+}
+
+TEST(RejoinTest, ANodeMayLeaveAndJoinInOneRing) {
+  Story story = started_with(ids({1, 2, 3}));
+  form(story, ring(1, 12), true, ids({1, 2, 3}), ids({3}), ids({3}));
+  EXPECT_EQ(shown(story, rejoin_of_3), 12);
+}
+
+TEST(RejoinTest, NeedsOneConnectionFromTheDepartureOn) {
+  Story first_join = started_with(ids({1, 2}));
+  EXPECT_EQ(shown(get_3(first_join, 12), rejoin_of_3), absent);
+
+  Story story = started_with(ids({1, 2, 3}));
+  become(lose_3(story, 12).disconnect().connect(), 16, ids({1, 2}));
+  EXPECT_EQ(shown(get_3(story, 20), rejoin_of_3), absent);
+  EXPECT_EQ(shown(get_3(lose_3(story, 24), 28), rejoin_of_3), 28);
+  EXPECT_EQ(shown(Story{story}.wait(1min), rejoin_of_3), absent);  // corosync is silent
+  EXPECT_EQ(shown(story.disconnect(), rejoin_of_3), absent);
+  EXPECT_EQ(shown(become(story.connect(), 28, ids({1, 2, 3})), rejoin_of_3), absent);
+}
+
+TEST(RejoinTest, EndsAfterTenMinutesAlthoughThePageIsKept) {
+  Story story = started_with(ids({1, 2, 3}));
+  pass(get_3(lose_3(story, 12), 16), 10min - 1s);
+  const auto state = std::make_shared<const ClusterState>(story.state());
+  exposition::Renderer renderer{exposition::Build{}};
+  const auto page_after = [&](Duration time) {
+    return read_page(renderer.text(state, story.now().steady + time, {}, {}));
+  };
+  EXPECT_TRUE(page_after(0s).has(rejoin_of_3));
+  EXPECT_FALSE(page_after(1s).has(rejoin_of_3));
+  EXPECT_EQ(page_after(1s).at("corosync_up"), 1);
+}
+
 TEST(LinkTroubleTest, OnlyLinksToMembersCount) {
   const auto with = [](std::initializer_list<bool> connected) {
     Reachability node{.reachable = true};

@@ -289,7 +289,9 @@ void PrintTo(const Node& node, std::ostream* out) {
   *out << "{name " << text(node.name) << " configured " << node.configured << " configured_votes "
        << node.configured_votes << " addresses " << text(node.addresses) << " version "
        << text(node.version) << " joins " << node.joins << " leaves " << node.leaves
-       << " last_joined " << text(node.last_joined) << " last_left " << text(node.last_left) << "}";
+       << " last_joined " << text(node.last_joined) << " last_left " << text(node.last_left)
+       << " joined_in_ring " << node.joined_in_ring << " left_in_connection "
+       << node.left_in_connection << "}";
 }
 
 void PrintTo(const Notifications& notifications, std::ostream* out) {

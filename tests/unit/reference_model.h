@@ -497,9 +497,11 @@ class ReferenceModel {
     std::optional<Node> node;
     bool ever_configured = false;
     bool may_be_member = true;  // as far as is known on this connection
+    std::uint64_t connection = 0;
     for (const Entry& entry : all_) {
       if (as<Connected>(entry)) {
         may_be_member = true;
+        ++connection;
       }
       if (const auto* list = as<NodeListNotified>(entry); list && entry.heard) {
         may_be_member = contains(list->members, id);
@@ -509,10 +511,12 @@ class ReferenceModel {
         if (contains(list->joined, id)) {
           node->joins += 1;
           node->last_joined = entry.at.steady;
+          node->joined_in_ring = list->ring.sequence;
         }
         if (contains(list->left, id)) {
           node->leaves += 1;
           node->last_left = entry.at.steady;
+          node->left_in_connection = connection;
         }
       }
       const auto* reading = as<ConfigurationRead>(entry);
