@@ -30,8 +30,10 @@ foreach(name IN ITEMS chats configure_again email federation grafana_rules laten
   add_test(NAME ${name} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/prometheus/test_${name}.py)
   set_tests_properties(${name} PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
 endforeach()
-add_test(NAME ntfy COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/prometheus/test_ntfy.py)
-set_tests_properties(ntfy PROPERTIES LABELS release SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
+foreach(name IN ITEMS ntfy rules_load) # these fetch programs
+  add_test(NAME ${name} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/prometheus/test_${name}.py)
+  set_tests_properties(${name} PROPERTIES LABELS release SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
+endforeach()
 add_test(NAME rules_in_other_programs COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/prometheus/long_other_programs.py)
 set_tests_properties(rules_in_other_programs PROPERTIES LABELS long RUN_SERIAL ON SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
 # A quick sample of seeded incidents, and a large one.

@@ -57,6 +57,26 @@ def make(suite, target, packages, *options):
     raise OSError(f'mmdebstrap cannot install {suite}: {done.stderr.strip()}')
 
 
+def unpack(suite, work, *packages):
+    """Fetches only these packages into the directory `work`, and returns the directory of their programs.
+
+    It uses this machine's settings for apt, but does not change its sources and lists.
+    """
+    (work / 'lists' / 'partial').mkdir(parents=True)
+    (work / 'sources.list').write_text(
+        f'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] {mirrors()[0]} {suite} main\n')
+    settings = {'Dir::Etc::SourceList': work / 'sources.list', 'Dir::Etc::SourceParts': '/dev/null', 'Dir::Cache': work,
+                'Dir::State::Lists': work / 'lists', 'Dir::State::Status': '/dev/null', 'APT::Sandbox::User': 'root'}
+    (work / 'apt.conf').write_text(''.join(f'{name} "{value}";\n' for name, value in settings.items())
+                                   + "#clear APT::Update; // hooks, which are for the machine's own lists\n")
+    apt = ['apt-get', '-qq', '--config-file', work / 'apt.conf']
+    subprocess.run([*apt, 'update'], check=True)
+    subprocess.run([*apt, 'download', *packages], cwd=work, check=True)
+    for package in work.glob('*.deb'):
+        subprocess.run(['dpkg-deb', '--extract', package, work], check=True)
+    return work / 'usr' / 'bin'
+
+
 def kept(suite, directory, packages, *options):
     """Installs the suite into `directory`, unless it already has these packages. Returns `directory`."""
     stamp = directory / '.packages'

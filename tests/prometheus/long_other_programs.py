@@ -20,26 +20,11 @@ import yaml
 CASES = grafana.ROOT / 'tests' / 'alerts'
 
 
-def fetch_promtool(work):
-    """With this machine's settings for apt, but without a change to its sources and lists."""
-    (work / 'lists' / 'partial').mkdir(parents=True)
-    (work / 'sources.list').write_text(
-        f'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] {bootstrap.mirrors()[0]} forky main\n')
-    settings = {'Dir::Etc::SourceList': work / 'sources.list', 'Dir::Etc::SourceParts': '/dev/null', 'Dir::Cache': work,
-                'Dir::State::Lists': work / 'lists', 'Dir::State::Status': '/dev/null', 'APT::Sandbox::User': 'root'}
-    (work / 'apt.conf').write_text(''.join(f'{name} "{value}";\n' for name, value in settings.items())
-                                   + "#clear APT::Update; // hooks, which are for the machine's own lists\n")
-    apt = ['apt-get', '-qq', '--config-file', work / 'apt.conf']
-    subprocess.run([*apt, 'update'], check=True)
-    subprocess.run([*apt, 'download', 'promtool'], cwd=work, check=True)
-    subprocess.run(['dpkg-deb', '--extract', *work.glob('promtool_*.deb'), work], check=True)
-    return work / 'usr' / 'bin' / 'promtool'
-
-
 class Prometheus3Test(grafana.GrafanaRulesTest):
     @classmethod
     def setUpClass(cls):
-        cls.PROMTOOL = fetch_promtool(pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory())))
+        work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.PROMTOOL = bootstrap.unpack('forky', work, 'promtool') / 'promtool'
 
     def make_loadable(self):
         pass

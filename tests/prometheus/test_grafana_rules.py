@@ -74,7 +74,7 @@ class GrafanaRulesTest(unittest.TestCase):
         self.assertEqual(group.keys(), {'name', 'interval', 'query_offset', 'rules'})
         self.assertEqual((seconds(group['interval']) % 10, group['query_offset']), (0, '0s'))
         for rule, basic in zip(group['rules'], rules_of(RULES / 'basic.rules.yml'), strict=True):
-            basic.pop('keep_firing_for', None)
+            self.assertNotIn('keep_firing_for', rule)  # Grafana ignores it for a series that has ended
             self.assertEqual(rule | {'annotations': None}, basic | {'annotations': None})
             self.assertGreaterEqual(seconds(rule.get('for', '1m')), seconds(group['interval']))
 
