@@ -17,16 +17,12 @@ tests:
       &node_a {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster_name="east", node_id="1", node="node1"}', values: 1x20},
       &flag_a {series: 'corosync_votequorum_flag{job="corosync", instance="a:1", flag="two_node"}', values: 1x20},
       &members_a {series: 'corosync_members{job="corosync", instance="a:1"}', values: 2x20},
-      &peer_a {series: 'corosync_node_member{job="corosync", instance="a:1", node_id="2", node="node2"}', values: 1x20},
-      &leaves_a {series: 'corosync_node_leaves_total{job="corosync", instance="a:1", node_id="2", node="node2"}', values: 0x3 1x16},
-      &tokens_a {series: 'corosync_totem_messages_received_total{job="corosync", instance="a:1", message="token"}', values: 9000+90x20},
+      &rejoin_a {series: 'corosync_node_rejoin_ring{job="corosync", instance="a:1", node_id="2", node="node2"}', values: _x4 40x9 stale},
       &up_b {series: 'corosync_up{job="corosync", instance="b:1"}', values: 1x20},
       &node_b {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster_name="east", node_id="2", node="node2"}', values: 1x20},
       &flag_b {series: 'corosync_votequorum_flag{job="corosync", instance="b:1", flag="two_node"}', values: 1x20},
       &members_b {series: 'corosync_members{job="corosync", instance="b:1"}', values: 2x20},
-      &peer_b {series: 'corosync_node_member{job="corosync", instance="b:1", node_id="1", node="node1"}', values: 1x20},
-      &leaves_b {series: 'corosync_node_leaves_total{job="corosync", instance="b:1", node_id="1", node="node1"}', values: 0x3 1x16},
-      &tokens_b {series: 'corosync_totem_messages_received_total{job="corosync", instance="b:1", message="token"}', values: 9000+90x20}]
+      &rejoin_b {series: 'corosync_node_rejoin_ring{job="corosync", instance="b:1", node_id="1", node="node1"}', values: _x4 40x9 stale}]
     alert_rule_test:
       - {alertname: CorosyncSplitBriefly, eval_time: 3m}
       - alertname: CorosyncSplitBriefly
@@ -39,72 +35,52 @@ tests:
               runbook_url: /consoles/corosync-runbook.html#corosyncsplitbriefly
       - {alertname: CorosyncSplitBriefly, eval_time: 17m}
 
-  - name: the scrapes fail for seven minutes, and once more after the merge
+  - name: only one scrape works in the ten minutes after the merge
     interval: 1m
     input_series: [
-      *up_a, *node_a, *flag_a, *members_a, *peer_a,
-      {series: 'corosync_node_leaves_total{job="corosync", instance="a:1", node_id="2", node="node2"}', values: 0x3 stale _x6 1 stale 1x7},
-      {series: 'corosync_totem_messages_received_total{job="corosync", instance="a:1", message="token"}', values: 9000+90x3 stale _x6 9990 stale 10170+90x7},
-      *up_b, *node_b, *flag_b, *members_b, *peer_b,
-      {series: 'corosync_node_leaves_total{job="corosync", instance="b:1", node_id="1", node="node1"}', values: 0x3 stale _x6 1 stale 1x7},
-      {series: 'corosync_totem_messages_received_total{job="corosync", instance="b:1", message="token"}', values: 9000+90x3 stale _x6 9990 stale 10170+90x7}]
+      *up_a, *node_a, *flag_a, *members_a, *up_b, *node_b, *flag_b, *members_b,
+      {series: 'corosync_node_rejoin_ring{job="corosync", instance="a:1", node_id="2", node="node2"}', values: _x13 40 stale},
+      {series: 'corosync_node_rejoin_ring{job="corosync", instance="b:1", node_id="1", node="node1"}', values: _x13 40 stale}]
     alert_rule_test:
-      - {alertname: CorosyncSplitBriefly, eval_time: 11m, exp_alerts: *warning}
-      - {alertname: CorosyncSplitBriefly, eval_time: 12m, exp_alerts: *warning}
+      - {alertname: CorosyncSplitBriefly, eval_time: 13m, exp_alerts: *warning}
+      - {alertname: CorosyncSplitBriefly, eval_time: 14m, exp_alerts: *warning}
 
-  - name: the warning waits for the merge
+  - name: the nodes split two minutes after a reboot of b
     interval: 1m
     input_series: [
-      *up_a, *node_a, *flag_a, *leaves_a, *tokens_a,
-      {series: 'corosync_members{job="corosync", instance="a:1"}', values: 2x3 1x2 2x13},
-      {series: 'corosync_node_member{job="corosync", instance="a:1", node_id="2", node="node2"}', values: 1x3 0x2 1x13},
-      *up_b, *node_b, *flag_b, *leaves_b, *tokens_b,
-      {series: 'corosync_members{job="corosync", instance="b:1"}', values: 2x3 1x2 2x13},
-      {series: 'corosync_node_member{job="corosync", instance="b:1", node_id="1", node="node1"}', values: 1x3 0x2 1x13}]
+      *up_a, *node_a, *flag_a, *members_a, *up_b, *node_b, *flag_b, *members_b,
+      {series: 'corosync_node_rejoin_ring{job="corosync", instance="a:1", node_id="2", node="node2"}', values: _x2 32x1 40x9 stale},
+      *rejoin_b,
+      {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1"}', values: 2x1 1x18},
+      {series: 'corosync_totem_messages_received_total{job="corosync", instance="b:1", message="token"}', values: 9000+90x1 10+90x18}]
     alert_rule_test:
-      - {alertname: CorosyncSplitBriefly, eval_time: 6m}
-      - {alertname: CorosyncSplitBriefly, eval_time: 7m, exp_alerts: *warning}
-
-  # A pause costs the exporter no connection. Corosync had restarted on a long before, and b's exporter just before.
-  - name: a node is paused until the other one has dropped it
-    interval: 1m
-    input_series: [
-      *up_a, *node_a, *flag_a, *members_a, *peer_a, *leaves_a, *tokens_a,
-      {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1"}', values: 2x20},
-      *up_b, *node_b, *flag_b, *members_b, *peer_b, *leaves_b, *tokens_b,
-      {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1"}', values: 2x1 1x18}]
-    alert_rule_test:
+      - {alertname: CorosyncSplitBriefly, eval_time: 3m}
       - {alertname: CorosyncSplitBriefly, eval_time: 4m, exp_alerts: *warning}
 
-  - name: one node is scraped twice
+  - name: one node is scraped under two addresses
     interval: 1m
     input_series: [
-      *up_a, *node_a, *flag_a, *members_a, *peer_a, *leaves_a, *tokens_a,
-      *up_b, *node_b, *flag_b, *members_b, *peer_b, *leaves_b, *tokens_b,
+      *up_a, *node_a, *flag_a, *members_a, *up_b, *node_b, *flag_b, *members_b,
+      *rejoin_a, *rejoin_b,
       &up_c {series: 'corosync_up{job="corosync", instance="c:1"}', values: 1x20},
       &node_c {series: 'corosync_local_node_info{job="corosync", instance="c:1", cluster_name="east", node_id="1", node="node1"}', values: 1x20},
       &flag_c {series: 'corosync_votequorum_flag{job="corosync", instance="c:1", flag="two_node"}', values: 1x20},
       &members_c {series: 'corosync_members{job="corosync", instance="c:1"}', values: 2x20},
-      &peer_c {series: 'corosync_node_member{job="corosync", instance="c:1", node_id="2", node="node2"}', values: 1x20},
-      &leaves_c {series: 'corosync_node_leaves_total{job="corosync", instance="c:1", node_id="2", node="node2"}', values: 0x3 1x16},
-      &tokens_c {series: 'corosync_totem_messages_received_total{job="corosync", instance="c:1", message="token"}', values: 9000+90x20}]
+      &rejoin_c {series: 'corosync_node_rejoin_ring{job="corosync", instance="c:1", node_id="2", node="node2"}', values: _x4 40x9 stale}]
     alert_rule_test:
       - {alertname: CorosyncSplitBriefly, eval_time: 4m, exp_alerts: *warning}
 
+  # In vmalert, the label `checksum` needs six evaluations.
   - name: one of two clusters of one name splits
     interval: 1m
     input_series: [
-      *up_a, *node_a, *flag_a, *members_a, *peer_a, *leaves_a, *tokens_a,
-      *up_b, *node_b, *flag_b, *members_b, *peer_b, *leaves_b, *tokens_b,
-      *up_c, *node_c, *flag_c, *members_c, *peer_c, *tokens_c,
-      {series: 'corosync_node_leaves_total{job="corosync", instance="c:1", node_id="2", node="node2"}', values: 0x20},
+      *up_a, *node_a, *flag_a, *members_a, *up_b, *node_b, *flag_b, *members_b, *up_c, *node_c, *flag_c, *members_c,
+      {series: 'corosync_node_rejoin_ring{job="corosync", instance="a:1", node_id="2", node="node2"}', values: _x8 40x9 stale},
+      {series: 'corosync_node_rejoin_ring{job="corosync", instance="b:1", node_id="1", node="node1"}', values: _x8 40x9 stale},
       &up_d {series: 'corosync_up{job="corosync", instance="d:1"}', values: 1x20},
       &node_d {series: 'corosync_local_node_info{job="corosync", instance="d:1", cluster_name="east", node_id="2", node="node2"}', values: 1x20},
       &flag_d {series: 'corosync_votequorum_flag{job="corosync", instance="d:1", flag="two_node"}', values: 1x20},
       &members_d {series: 'corosync_members{job="corosync", instance="d:1"}', values: 2x20},
-      &peer_d {series: 'corosync_node_member{job="corosync", instance="d:1", node_id="1", node="node1"}', values: 1x20},
-      {series: 'corosync_node_leaves_total{job="corosync", instance="d:1", node_id="1", node="node1"}', values: 0x20},
-      &tokens_d {series: 'corosync_totem_messages_received_total{job="corosync", instance="d:1", message="token"}', values: 9000+90x20},
       {series: 'corosync_config_checksum{job="corosync", instance="a:1"}', values: 7x20},
       {series: 'corosync_config_checksum{job="corosync", instance="b:1"}', values: 7x20},
       {series: 'corosync_config_checksum{job="corosync", instance="c:1"}', values: 8x20},
@@ -115,119 +91,84 @@ tests:
       {series: 'up{job="corosync", instance="d:1"}', values: 1x20}]
     alert_rule_test:
       - alertname: CorosyncSplitBriefly
-        eval_time: 4m
+        eval_time: 8m
         exp_alerts:
           - {exp_labels: {severity: warning, job: corosync, cluster: east, checksum: "7"}, exp_annotations: *message}
 
-  - name: a node reboots or is fenced, and the other one is scraped twice
+  - name: one of two clusters that nothing tells apart splits, and a node of the other reboots
     interval: 1m
     input_series: [
-      *up_a, *node_a, *flag_a, *members_a, *peer_a, *leaves_a, *tokens_a,
-      *up_c, *node_c, *flag_c, *members_c, *peer_c, *leaves_c, *tokens_c,
-      *up_b, *node_b, *flag_b, *members_b, *peer_b,
-      {series: 'corosync_node_leaves_total{job="corosync", instance="b:1", node_id="1", node="node1"}', values: 0x20},
-      {series: 'corosync_totem_messages_received_total{job="corosync", instance="b:1", message="token"}', values: 9000+90x3 10+90x16}]
+      *up_a, *node_a, *flag_a, *members_a, *up_b, *node_b, *flag_b, *members_b, *up_c, *node_c, *flag_c, *members_c, *up_d, *node_d, *flag_d, *members_d,
+      *rejoin_a, *rejoin_b,
+      &other_ring_d {series: 'corosync_node_rejoin_ring{job="corosync", instance="d:1", node_id="1", node="node1"}', values: _x4 72x9 stale}]
+    alert_rule_test:
+      - {alertname: CorosyncSplitBriefly, eval_time: 4m, exp_alerts: *warning}
+
+  - name: a node reboots or is fenced, and the other one is scraped under two addresses
+    interval: 1m
+    input_series: [
+      *up_a, *node_a, *flag_a, *members_a, *up_b, *node_b, *flag_b, *members_b, *up_c, *node_c, *flag_c, *members_c,
+      *rejoin_a, *rejoin_c]
     promql_expr_test: &never
       - {expr: 'count_over_time(ALERTS{alertname="CorosyncSplitBriefly"}[20m])', eval_time: 20m}
+
+  - name: a node reboots, and the target of the other one is listed twice
+    interval: 1m
+    input_series: [
+      *up_a, *node_a, *flag_a, *members_a, *up_b, *node_b, *flag_b, *members_b,
+      *rejoin_a,
+      {series: 'corosync_up{job="corosync", instance="a:1", site="new"}', values: 1x20},
+      {series: 'corosync_local_node_info{job="corosync", instance="a:1", site="new", cluster_name="east", node_id="1", node="node1"}', values: 1x20},
+      {series: 'corosync_votequorum_flag{job="corosync", instance="a:1", site="new", flag="two_node"}', values: 1x20},
+      {series: 'corosync_members{job="corosync", instance="a:1", site="new"}', values: 2x20},
+      {series: 'corosync_node_rejoin_ring{job="corosync", instance="a:1", site="new", node_id="2", node="node2"}', values: 40x9 stale}]
+    promql_expr_test: *never
 
   - name: a node reboots in each of two clusters that nothing tells apart
     interval: 1m
     input_series: [
-      *up_a, *node_a, *flag_a, *members_a, *peer_a, *leaves_a, *tokens_a,
-      *up_b, *node_b, *flag_b, *members_b, *peer_b,
-      {series: 'corosync_node_leaves_total{job="corosync", instance="b:1", node_id="1", node="node1"}', values: 0x20},
-      {series: 'corosync_totem_messages_received_total{job="corosync", instance="b:1", message="token"}', values: 9000+90x3 10+90x16},
-      *up_c, *node_c, *flag_c, *members_c, *peer_c,
-      {series: 'corosync_node_leaves_total{job="corosync", instance="c:1", node_id="2", node="node2"}', values: 0x20},
-      {series: 'corosync_totem_messages_received_total{job="corosync", instance="c:1", message="token"}', values: 9000+90x3 10+90x16},
-      *up_d, *node_d, *flag_d, *members_d, *peer_d, *tokens_d,
-      {series: 'corosync_node_leaves_total{job="corosync", instance="d:1", node_id="1", node="node1"}', values: 0x3 1x16}]
+      *up_a, *node_a, *flag_a, *members_a, *up_b, *node_b, *flag_b, *members_b, *up_c, *node_c, *flag_c, *members_c, *up_d, *node_d, *flag_d, *members_d,
+      *rejoin_a, *other_ring_d]
     promql_expr_test: *never
 
-  - name: corosync restarts in turn, while it is not read
+  - name: corosync restarts in turn, and one old series remains
     interval: 1m
     input_series: [
-      *up_a, *node_a, *flag_a, *members_a, *peer_a,
-      {series: 'corosync_node_leaves_total{job="corosync", instance="a:1", node_id="2", node="node2"}', values: 0x4 1x15},
-      {series: 'corosync_totem_messages_received_total{job="corosync", instance="a:1", message="token"}', values: 9000+90x1 stale _x2 10+90x15},
-      *up_b, *node_b, *flag_b, *members_b, *peer_b, *leaves_b,
-      {series: 'corosync_totem_messages_received_total{job="corosync", instance="b:1", message="token"}', values: 9000+90x1 stale _x2 10+90x15},
-      {series: 'corosync_totem_messages_received_total{job="corosync", instance="a:1", message="join"}', values: 4x20},
-      {series: 'corosync_totem_messages_received_total{job="corosync", instance="b:1", message="join"}', values: 4x20}]
-    promql_expr_test: *never
-
-  # Before its restart, each corosync had counted fewer tokens than it does at the next scrape.
-  - name: corosync restarts in turn just after its start
-    interval: 1m
-    input_series: [
-      *up_a, *node_a, *flag_a, *members_a, *peer_a, *leaves_a,
-      {series: 'corosync_totem_messages_received_total{job="corosync", instance="a:1", message="token"}', values: _x3 20 60+90x16},
-      {series: 'corosync_exporter_connects_total{job="corosync", instance="a:1"}', values: _x3 1 2x16},
-      *up_b, *node_b, *flag_b, *members_b, *peer_b, *leaves_b,
-      {series: 'corosync_totem_messages_received_total{job="corosync", instance="b:1", message="token"}', values: _x3 20 40+90x16},
-      {series: 'corosync_exporter_connects_total{job="corosync", instance="b:1"}', values: _x3 1 2x16}]
-    promql_expr_test: *never
-
-  - name: the targets get a label, and then corosync restarts in turn
-    interval: 1m
-    input_series: [
-      *up_a, *node_a, *flag_a, *members_a,
-      {series: 'corosync_totem_messages_received_total{job="corosync", instance="a:1", message="token"}', values: 9000+90x1 stale},
-      {series: 'corosync_node_member{job="corosync", instance="a:1", site="new", node_id="2", node="node2"}', values: _x2 1x18},
-      {series: 'corosync_node_leaves_total{job="corosync", instance="a:1", site="new", node_id="2", node="node2"}', values: _x2 0x2 1x15},
-      {series: 'corosync_totem_messages_received_total{job="corosync", instance="a:1", site="new", message="token"}', values: _x2 9180+90x1 10+90x16},
-      *up_b, *node_b, *flag_b, *members_b,
-      {series: 'corosync_totem_messages_received_total{job="corosync", instance="b:1", message="token"}', values: 9000+90x1 stale},
-      {series: 'corosync_node_member{job="corosync", instance="b:1", site="new", node_id="1", node="node1"}', values: _x2 1x18},
-      {series: 'corosync_node_leaves_total{job="corosync", instance="b:1", site="new", node_id="1", node="node1"}', values: _x2 0x1 1x16},
-      {series: 'corosync_totem_messages_received_total{job="corosync", instance="b:1", site="new", message="token"}', values: _x2 9180+90x2 10+90x15}]
-    promql_expr_test: *never
-
-  - name: the first scrapes show old departures
-    interval: 1m
-    input_series: [
-      *up_a, *node_a, *flag_a, *members_a, *peer_a, *tokens_a,
-      {series: 'corosync_node_leaves_total{job="corosync", instance="a:1", node_id="2", node="node2"}', values: _x3 1x17},
-      *up_b, *node_b, *flag_b, *members_b, *peer_b, *tokens_b,
-      {series: 'corosync_node_leaves_total{job="corosync", instance="b:1", node_id="1", node="node1"}', values: _x3 1x17}]
+      *up_a, *node_a, *flag_a, *members_a, *up_b, *node_b, *flag_b, *members_b,
+      *rejoin_a,
+      {series: 'corosync_node_rejoin_ring{job="corosync", instance="b:1", node_id="1", node="node1"}', values: _x5 48x9 stale}]
     promql_expr_test: *never
 
   - name: a pair without two_node is cut
     interval: 1m
     input_series: [
-      *up_a, *node_a, *members_a, *peer_a, *leaves_a, *tokens_a,
+      *up_a, *node_a, *members_a, *up_b, *node_b, *members_b,
+      *rejoin_a, *rejoin_b,
       {series: 'corosync_votequorum_flag{job="corosync", instance="a:1", flag="two_node"}', values: 0x20},
-      *up_b, *node_b, *members_b, *peer_b, *leaves_b, *tokens_b,
       {series: 'corosync_votequorum_flag{job="corosync", instance="b:1", flag="two_node"}', values: 0x20},
       {series: 'corosync_votequorum_flag{job="corosync", instance="a:1", flag="wait_for_all"}', values: 1x20},
       {series: 'corosync_votequorum_flag{job="corosync", instance="b:1", flag="wait_for_all"}', values: 1x20}]
     promql_expr_test: *never
 
-  - name: three nodes shrink to two_node
-    interval: 1m
-    input_series: [
-      *up_a, *node_a, *tokens_a,
-      {series: 'corosync_votequorum_flag{job="corosync", instance="a:1", flag="two_node"}', values: 0x5 1x14},
-      {series: 'corosync_members{job="corosync", instance="a:1"}', values: 3x3 2x16},
-      {series: 'corosync_node_member{job="corosync", instance="a:1", node_id="3", node="node3"}', values: 1x3 0x16},
-      {series: 'corosync_node_leaves_total{job="corosync", instance="a:1", node_id="3", node="node3"}', values: 0x3 1x16},
-      *up_b, *node_b, *tokens_b,
-      {series: 'corosync_votequorum_flag{job="corosync", instance="b:1", flag="two_node"}', values: 0x5 1x14},
-      {series: 'corosync_members{job="corosync", instance="b:1"}', values: 3x3 2x16},
-      {series: 'corosync_node_member{job="corosync", instance="b:1", node_id="3", node="node3"}', values: 1x3 0x16},
-      {series: 'corosync_node_leaves_total{job="corosync", instance="b:1", node_id="3", node="node3"}', values: 0x3 1x16},
-      *peer_a, *peer_b]
-    promql_expr_test: *never
-
+  # Both others see it return in the same ring.
   - name: one of three nodes with two_node reboots
     interval: 1m
     input_series: [
-      *up_a, *node_a, *flag_a, *tokens_a,
+      *up_a, *node_a, *flag_a, *up_b, *node_b, *flag_b,
       {series: 'corosync_members{job="corosync", instance="a:1"}', values: 3x20},
-      {series: 'corosync_node_member{job="corosync", instance="a:1", node_id="3", node="node3"}', values: 1x20},
-      {series: 'corosync_node_leaves_total{job="corosync", instance="a:1", node_id="3", node="node3"}', values: 0x3 1x16},
-      *up_b, *node_b, *flag_b, *tokens_b,
+      {series: 'corosync_node_rejoin_ring{job="corosync", instance="a:1", node_id="3", node="node3"}', values: _x4 40x9 stale},
       {series: 'corosync_members{job="corosync", instance="b:1"}', values: 3x20},
-      {series: 'corosync_node_member{job="corosync", instance="b:1", node_id="3", node="node3"}', values: 1x20},
-      {series: 'corosync_node_leaves_total{job="corosync", instance="b:1", node_id="3", node="node3"}', values: 0x3 1x16}]
+      {series: 'corosync_node_rejoin_ring{job="corosync", instance="b:1", node_id="3", node="node3"}', values: _x4 40x9 stale}]
+    promql_expr_test: *never
+
+  - name: one of three nodes reboots, and is then removed
+    interval: 1m
+    input_series: [
+      *up_a, *node_a, *up_b, *node_b,
+      {series: 'corosync_votequorum_flag{job="corosync", instance="a:1", flag="two_node"}', values: 0x8 1x11},
+      {series: 'corosync_members{job="corosync", instance="a:1"}', values: 3x6 2x13},
+      {series: 'corosync_node_rejoin_ring{job="corosync", instance="a:1", node_id="3", node="node3"}', values: _x4 40x2 stale},
+      {series: 'corosync_votequorum_flag{job="corosync", instance="b:1", flag="two_node"}', values: 0x8 1x11},
+      {series: 'corosync_members{job="corosync", instance="b:1"}', values: 3x6 2x13},
+      {series: 'corosync_node_rejoin_ring{job="corosync", instance="b:1", node_id="3", node="node3"}', values: _x4 40x2 stale}]
     promql_expr_test: *never

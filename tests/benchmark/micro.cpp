@@ -152,6 +152,24 @@ void page_of_same_state(benchmark::State& bench) {
   }
 }
 
+// All other nodes have just left and returned.
+void page_after_a_merge(benchmark::State& bench) {
+  ClusterState merged = snapshot_of(bench)->state;
+  const SteadyTime now = current_moment().steady;
+  const Membership membership = *merged.present->membership;
+  const std::vector<NodeId> others(membership.members.begin() + 1, membership.members.end());
+  benchmark::DoNotOptimize(apply(
+      merged,
+      NodeListNotified{
+          .ring = membership.ring, .members = membership.members, .joined = others, .left = others},
+      now));
+  const auto state = std::make_shared<const ClusterState>(std::move(merged));
+  Renderer renderer{{.version = "1", .revision = "1"}};
+  for (auto _ : bench) {
+    benchmark::DoNotOptimize(renderer.text(state, now, {}, ""));
+  }
+}
+
 void status_as_json(benchmark::State& bench) {
   const auto snapshot = snapshot_of(bench);
   const Moment now = current_moment();
@@ -224,6 +242,7 @@ BY_NODES(copy_of_state);
 BY_NODES(families);
 BY_NODES(page_of_new_state);
 BY_NODES(page_of_same_state);
+BY_NODES(page_after_a_merge);
 BY_NODES(status_as_json);
 BY_NODES(notes_of_members);
 BY_NODES(checks_without_edit);

@@ -18,7 +18,8 @@ sys.path.append(str(pathlib.Path(__file__).parents[1] / 'incidents'))
 import cluster as model
 
 # These count the rings on the way, of which the model knows only the last, or are a checksum.
-ONLY_PRESENT = ('_total', '_checksum')
+ONLY_PRESENT = ('_total', '_rejoin_ring', '_checksum')
+ONLY_ONE_SERIES = ('_source_age_seconds', '_flag')  # in the model
 # The lab notices a failure sooner than the model, and the record of a calm node has an entry once a minute.
 SECONDS = model.FAILURE_SECONDS + 5
 LAST_ENTRY = 'corosync_host_last_reset_timestamp_seconds'
@@ -85,8 +86,7 @@ class ModelTest(RecordCase):
 
     def agree(self, family, real, modelled):
         if real is None or modelled is None or family.endswith(ONLY_PRESENT):
-            is_other_source = family.endswith('source_age_seconds') and modelled is None  # the model has only one
-            return (real is None) == (modelled is None) or is_other_source
+            return (real is None) == (modelled is None) or (family.endswith(ONLY_ONE_SERIES) and modelled is None)
         if family.endswith(('_timestamp_seconds', '_time_seconds')):
             return abs(real - self.began - modelled) <= (model.CALM_SAMPLE_SECONDS if family == LAST_ENTRY else SECONDS)
         return abs(real - modelled) <= SECONDS if family.endswith('_seconds') else real == modelled

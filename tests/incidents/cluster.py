@@ -13,6 +13,7 @@ JOIN_SECONDS = 2
 # As in exporter/model/quorum_due.h and exporter/record/sampler.h.
 DUE_AFTER_START, DUE_AFTER_END, BRIEF_LOSS = 90, 10, 6
 CALM_SAMPLE_SECONDS = 60
+REJOIN_SECONDS = 600  # as in exporter/exposition/alert_facts.cpp
 
 
 @dataclasses.dataclass
@@ -51,16 +52,19 @@ class Exporter:
         self.loss = 0  # before lost_since
         self.ring = None
         self.left = {}
+        self.rejoins = {}  # (ring, time) of each node that this connection has seen leave; None until it is back
 
     def see(self, node, now):
         is_new = self.ring is None
         if is_new:
             self.counts['connects'] += 1
             self.has_connected, self.down_since, self.has_lost = True, None, False
-            self.due, self.quorate_since = now + DUE_AFTER_START, None
+            self.due, self.quorate_since, self.rejoins = now + DUE_AFTER_START, None, {}
         else:
             self.counts.update([('joins', other) for other in node.ring - self.ring])
             self.left |= dict.fromkeys(self.ring - node.ring, now)
+            self.rejoins |= dict.fromkeys(self.ring - node.ring)
+            self.rejoins |= dict.fromkeys((node.ring - self.ring) & self.rejoins.keys(), (node.sequence, now))
         if self.sequence not in (None, node.sequence):
             self.ring_changed = now
         if self.verdict not in (None, node.quorate):
@@ -243,7 +247,10 @@ class Cluster:
         yield 'ring_leader_node_id', min(node.ring)
         yield 'config_checksum', self.checksum
         yield 'votequorum_waiting_for_all', self.votes == 'two_node' and not node.quorate
+        yield 'votequorum_flag{flag="two_node"}', self.votes == 'two_node'
         for other in self.nodes.values():
+            if (rejoin := seen.rejoins.get(other.id)) and self.now - rejoin[1] < REJOIN_SECONDS:
+                yield f'node_rejoin_ring{{{_labels(other)}}}', rejoin[0]
             yield f'node_member{{{_labels(other)}}}', other.id in node.ring
             if node.quorate and other.id not in node.ring:
                 since = max(seen.quorate_since, seen.left.get(other.id, seen.quorate_since))

@@ -20,7 +20,7 @@ from incident import STALE
 FILES = ('corosync.recording.rules.yml', 'corosync.alerts.rules.yml')
 BASIC = ('basic.rules.yml',)
 ALERTS = ('ClusterQuorumLost', 'QuorumLost', 'QuorumLostBriefly', 'QuorumAtRisk', 'SplitBrain', 'ExporterDown', 'Down',
-          'MemberMissing', 'ClusterReset', 'HostReset', 'ClusterNameShared')
+          'MemberMissing', 'ClusterReset', 'HostReset', 'ClusterNameShared', 'SplitBriefly')
 FIRING = 'last_over_time(ALERTS{alertstate="firing"}[1s])'
 WRITTEN = 'last_over_time({__name__=~".+:.+|ALERTS"}[1s])'
 

@@ -133,10 +133,10 @@ class Incident:
 class Scripted(Incident):
     """These steps happen to a cluster of that shape. No scrape fails by chance."""
 
-    def __init__(self, watch, number, name, steps, shape=(3, 'majority')):
+    def __init__(self, watch, number, name, steps, shape=(3, 'majority'), kind=Cluster):
         nodes, votes = shape
         super().__init__(random.Random(number), watch, number, lambda *_: steps,
-                         Cluster(name, {id: f'node{id}' for id in range(1, nodes + 1)}, votes), is_labelled=False)
+                         kind(name, {id: f'node{id}' for id in range(1, nodes + 1)}, votes), is_labelled=False)
 
     def _losses_of(self, dice):
         return set()

@@ -5,6 +5,7 @@ It notifies at once here, so an alert that is not inhibited at a single evaluati
 """
 
 import dataclasses
+import itertools
 import re
 
 # Prometheus tells Alertmanager to end an alert four minutes after it was last sent, which is every 75 s at most.
@@ -55,6 +56,20 @@ def alerts_of(firing, watch, inhibitions):
                                               for source in active.values() for rule in inhibitions):
                 alert.told = time
     return sorted(alerts, key=lambda alert: (alert.start, str(alert)))
+
+
+def outlasting(alerts, inhibitions, groups):
+    """(target, source) for each alert that ends, but may still fire when one that has inhibited it ends.
+
+    promtool ignores the `interval` of a group. In Prometheus, an alert of such a group may end that much later.
+    """
+    group_of = {rule['alert']: group for group in groups for rule in group['rules'] if 'alert' in rule}
+    for target, source in itertools.permutations(alerts, 2):
+        own, other = (group_of[alert.labels['alertname']] for alert in (target, source))
+        delay = 0 if own is other else 60 * int(own.get('interval', '0m').removesuffix('m'))
+        if max(source.start, target.start) < source.end < target.end + delay < float('inf') and any(
+                _inhibits(rule, source.labels, target.labels) for rule in inhibitions):
+            yield target, source
 
 
 def _inhibits(rule, source, target):

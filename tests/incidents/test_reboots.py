@@ -14,6 +14,7 @@ if not (importlib.util.find_spec('yaml') and shutil.which('promtool')):
     sys.exit(77)
 
 import evaluation
+import notifications
 from incident import STALE, Scripted, Watch
 
 EXAMPLES = Path(__file__).resolve().parents[2] / 'deploy' / 'prometheus'
@@ -115,6 +116,37 @@ class RollbacksEachMinuteTest(RollbacksTest):
 class RollbacksInVmalertTest(RollbacksEachMinuteTest):
     def groups(self, alerts):
         return evaluation.late(super().groups(alerts))
+
+
+class EachResetTest(unittest.TestCase):
+    FILES = evaluation.FILES
+    GROUP_WAIT = 30
+
+    def notified(self, steps, claims_late=False):
+        """The label `resets` of each CorosyncHostReset that lasts until Alertmanager notifies."""
+        watch = Watch(15, 1800, range(0), 15)
+        series = Scripted(watch, 0, 'east', steps).series()
+        for name, samples in list(series.items()) * claims_late:
+            if name.startswith('corosync_host_resets_in_a_row'):
+                series[name.replace('resets_in_a_row', 'last_reset_by_watchdog')] = dict(list(samples.items())[1:])
+        groups = evaluation.groups_of(EXAMPLES, self.FILES, ['HostReset'])
+        firing = evaluation.firing(groups, [group['name'] for group in groups], watch, series)
+        return [alert.labels.get('resets') for alert in notifications.alerts_of(firing, watch, [])
+                if alert.end - alert.start > self.GROUP_WAIT]
+
+    def test_each_reset_of_a_loop_is_told(self):
+        for away in (20, 200):
+            self.assertEqual(self.notified([*reset([3], away), 120] * 3), [None, '2', '3'], away)
+
+    def test_one_reset_is_one_alert_although_its_watchdog_claims_it_a_scrape_later(self):
+        self.assertEqual(self.notified(reset([3], 45), claims_late=True), [None])
+
+    def test_a_clean_reboot_does_not_repeat_it(self):
+        self.assertEqual(self.notified([*reset([3], 45), 300, *reboot([3], 90)]), [None])
+
+
+class EachResetWithBasicAlertsTest(EachResetTest):
+    FILES = evaluation.BASIC
 
 
 class PairTest(RebootsCase):
