@@ -142,6 +142,11 @@ class Scripted(Incident):
         return set()
 
 
+def each(nodes, *actions):
+    """Steps for Scripted."""
+    return [(action, node) for node in nodes for action in actions]
+
+
 def _timed(story, now):
     steps = collections.defaultdict(list)
     for step in story:

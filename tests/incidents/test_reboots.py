@@ -15,17 +15,13 @@ if not (importlib.util.find_spec('yaml') and shutil.which('promtool')):
 
 import evaluation
 import notifications
-from incident import STALE, Scripted, Watch
+from incident import STALE, Scripted, Watch, each
 
 EXAMPLES = Path(__file__).resolve().parents[2] / 'deploy' / 'prometheus'
 ALERTS = ('QuorumLostBriefly', 'QuorumLost', 'ClusterQuorumLost', 'ExporterDown', 'ClusterReset')
 CLUSTERS = 2  # for each story, with other times of their scrapes
 ALL = (1, 2, 3)
 WARNING = 'QuorumLostBriefly of the cluster'
-
-
-def each(nodes, *actions):
-    return [(action, node) for node in nodes for action in actions]
 
 
 def reboot(nodes, seconds):
@@ -126,8 +122,8 @@ class EachResetTest(unittest.TestCase):
         """The label `resets` of each CorosyncHostReset that lasts until Alertmanager notifies."""
         watch = Watch(15, 1800, range(0), 15)
         series = Scripted(watch, 0, 'east', steps).series()
-        for name, samples in list(series.items()) * claims_late:
-            if name.startswith('corosync_host_resets_in_a_row'):
+        for name, samples in list(series.items()):
+            if claims_late and name.startswith('corosync_host_resets_in_a_row'):
                 series[name.replace('resets_in_a_row', 'last_reset_by_watchdog')] = dict(list(samples.items())[1:])
         groups = evaluation.groups_of(EXAMPLES, self.FILES, ['HostReset'])
         firing = evaluation.firing(groups, [group['name'] for group in groups], watch, series)
