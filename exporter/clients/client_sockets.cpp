@@ -116,6 +116,10 @@ void ClientSockets::see(kernel::Inode inode, std::optional<std::uint32_t> unread
   const Duration observed = std::min<Duration>(passed, longest_gap);
   connection.watched += observed;
   connection.behind += std::min<Duration>(passed, behind_after / 3);
+  if (shows_reads_ && *unread < behind_from) {
+    connection.behind = {};
+    connection.is_slow = false;
+  }
   if (*unread < before) {
     // A client that reads and stays behind gets no quick looks until the next look at all.
     connection.still = connection.watched < stuck_after ? std::optional{Duration{}} : std::nullopt;

@@ -6,12 +6,13 @@
 // message. The kernel shows only the length of that queue. So a client has read if its queue is
 // shorter than at the look before, and only many looks in quick succession show that it has not.
 // Once the socket or the client's shared memory is full, corosync keeps further messages itself.
-// So the length is a lower bound, and a client is behind if no look finds its queue empty.
+// So the length is a lower bound, and a client is behind if no look finds its queue short.
 //
 // Pure: the time is an argument. Threads: a plain value.
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
@@ -30,6 +31,8 @@ class ClientSockets {
   // of ten seconds resets the machine.
   static constexpr std::chrono::seconds stuck_after{4};
   static constexpr std::chrono::seconds behind_after{30};  // longer than a burst of messages
+  // A busy client always has the answers to a few requests in its queue.
+  static constexpr std::uint32_t behind_from = 16;
   // On a slow machine, pacemaker-fenced reads nothing for 20 s after it has connected. So a client
   // that connects during the boot gets time to start. The steady clock counts from the boot.
   static constexpr SteadyTime boot_ends{std::chrono::minutes{3}};
@@ -59,8 +62,8 @@ class ClientSockets {
     SteadyTime started_by{};
     SteadyTime seen{};
     std::uint32_t unread = 0;
-    Duration behind{};                // for so long, no look has found the queue empty
-    Duration watched{};               // the part of that time in which it had quick looks
+    Duration behind{};                // for so long, no look has found the queue short
+    Duration watched{};               // the time with quick looks since the queue was empty
     std::optional<Duration> still{};  // for so long, none has found it shorter
     bool is_slow = false;             // it has been behind without being stuck
   };

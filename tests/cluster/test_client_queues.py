@@ -49,6 +49,7 @@ class SlowClientsTest(clients.Clients, case.ClusterCase):
         turned_off = self.start_connected_exporter(1, '--no-collector.client-queues')
         self.reader(1, 'fast')
         self.send(2, 500, 200, 'fast')
+        busy = self.script(1, clients.BUSY, 'busy')
         # Only chance shows the reads of large messages, so that client may also be told as stuck.
         large = self.lagging('large', 20000)
         small = self.lagging('small', 200)
@@ -64,6 +65,7 @@ class SlowClientsTest(clients.Clients, case.ClusterCase):
         for _ in every(1, 2 * case.POLL_SECONDS):  # by then, the others would be told, too
             self.assertEqual(told(exporter), set(sockets))
         self.assertRegex(str(clients.warnings(exporter)), rf'\(socket {sockets[1]}\) is behind by at least \d+ ')
+        self.assertIsNone(busy.poll())
         self.assertGreater(exporter.page().value(QUEUED, service='cpg'), 100)
         self.assertNotIn(QUEUED, turned_off.page().families())
         self.assertLessEqual(told(turned_off), {sockets[0]})

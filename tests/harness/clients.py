@@ -28,6 +28,20 @@ while cpg.cpg_dispatch(handle, 1) == 1:
     time.sleep(0.1)
 '''
 
+# It keeps four messages under way, and works for 20 ms on each.
+BUSY = _JOIN + '''
+class Vector(ctypes.Structure):
+    _fields_ = [('base', ctypes.c_char_p), ('length', ctypes.c_size_t)]
+def send():
+    while cpg.cpg_mcast_joined(handle, 2, ctypes.byref(Vector(b'request', 7)), 1) != 1:
+        time.sleep(0.02)
+for _ in range(4):
+    send()
+while cpg.cpg_dispatch(handle, 1) == 1:
+    send()
+    time.sleep(0.02)
+'''
+
 # It reads 20 messages a second, and after SIGUSR1 all that come.
 LAGGING = '''
 import signal

@@ -54,7 +54,7 @@ class ClientSocketsTest : public ::testing::Test {
   static std::uint32_t none(Duration /*time*/) { return 0; }
   // It reads half as fast as it should.
   static std::uint32_t growing(Duration time) {
-    return static_cast<std::uint32_t>(1 + time / 50ms - (time + 20ms) / 100ms);
+    return static_cast<std::uint32_t>(16 + time / 50ms - (time + 20ms) / 100ms);
   }
 
   std::string service = "cpg";
@@ -136,6 +136,21 @@ TEST_F(ClientSocketsTest, ASlowClientIsBehindFromThirtySecondsOnUntilItsQueueIsE
   EXPECT_TRUE(sockets.clients().behind.empty());
 }
 
+TEST_F(ClientSocketsTest, ABusyClientIsBehindOnlyWithSixteenMessagesAtEachLook) {
+  const auto busy = [](std::uint32_t least) {
+    return [least](Duration time) { return least + (time % 20ms < 10ms ? 0U : 1U); };
+  };
+  for (const std::uint32_t least : {1U, 3U, 15U}) {
+    watch(busy(least), 1min);
+    EXPECT_FALSE(was_behind || was_stuck) << least;
+  }
+  watch(busy(16), 35s);
+  EXPECT_EQ(sockets.clients().behind.size(), 1);
+  watch(busy(3), 5s);
+  EXPECT_EQ(sockets.clients().queued, std::nullopt);
+  EXPECT_TRUE(sockets.clients().behind.empty());
+}
+
 TEST_F(ClientSocketsTest, AFullQueueThatIsShorterOnlyForMomentsIsNotStuck) {
   watch([](Duration time) { return time % 500ms == 333ms ? 51 : 52; }, 10s,
         ClientSockets::look_every);
@@ -152,8 +167,8 @@ TEST_F(ClientSocketsTest, AnEmptyQueueOrAnExcuseBeginsTheThirtySecondsAgain) {
 }
 
 TEST_F(ClientSocketsTest, AFrozenClientHasItsMessagesCountedButIsToldOnlyAsStuck) {
-  watch(one_message, 35s);
-  EXPECT_EQ(sockets.clients().queued, 1);
+  watch([](Duration) { return 16; }, 35s);
+  EXPECT_EQ(sockets.clients().queued, 16);
   EXPECT_EQ(sockets.clients().stuck.size(), 1);
   EXPECT_TRUE(sockets.clients().behind.empty());
 }
