@@ -24,6 +24,10 @@ namespace corosync_exporter::model {
 // regularly. It reports each silence once; the next word from corosync ends it.
 [[nodiscard]] std::optional<Change> fall_silent(ClusterState& state, SteadyTime now);
 
+// Call it before the events that arrive after the pause. A pause while the exporter catches up
+// continues the last one.
+void follow_pause(ClusterState& state, OwnPause pause);
+
 // Returns a change if a change of the membership has lasted too long, or such a one has ended. Call
 // it after each event. It reports each once.
 [[nodiscard]] std::vector<Change> follow_settlement(ClusterState& state, SteadyTime now);

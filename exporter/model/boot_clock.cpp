@@ -22,9 +22,6 @@ SystemTime moved(SystemTime time, Duration step) {
 
 Told moved(Told told, Duration step) {
   told.at = on_record_clock(moved(on_clock(record_clock, told.at), step));
-  if (told.last != SteadyTime{}) {
-    told.last = on_record_clock(moved(on_clock(record_clock, told.last), step));
-  }
   return told;
 }
 

@@ -21,7 +21,7 @@ enum class ChangeKind {
   connected,          // and knows membership and verdict
   connection_failed,  // for another reason than the attempt before
   disconnected,
-  fell_silent,  // corosync has sent nothing for `stale_after`
+  fell_silent,  // corosync has sent nothing for `lasted`, which is more than `stale_after`
   answers_again,
   nodes_left,
   nodes_joined,

@@ -67,6 +67,11 @@ SteadyTime silent_since(const ClusterState& state) {
   return state.present->last_word + state.stale_after;
 }
 
+SteadyTime seen_until(const ClusterState& state, SteadyTime now) {
+  const auto& pause = state.own_pause;
+  return pause && now <= pause->ended + OwnPause::catching_up ? std::min(now, pause->began) : now;
+}
+
 bool is_up(const ClusterState& state, SteadyTime now) {
   return is_synced(state) && !is_silent(state, now);
 }

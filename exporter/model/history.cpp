@@ -120,9 +120,6 @@ void Replay::follow_clock(const RecordEntry& entry) {
   if (last_) {
     last_->stamp.at = moved(last_->stamp.at, news.correction);
   }
-  if (open_loss_) {
-    open_loss_->since = moved(open_loss_->since, news.correction);
-  }
   if (resets_.newest && !is_detected_final_) {
     resets_.newest->detected = moved(resets_.newest->detected, news.correction);
   }
@@ -140,8 +137,9 @@ void Replay::follow_loss(const RecordEntry& entry) {
   const Stamp& stamp = entry.stamp;
   lost_for_ = stamp.lost_for ? stamp.lost_for : lost_for_;
   open_loss_.reset();
-  if (stamp.lost_in && stamp.lost_for) {
-    open_loss_ = {.since = moved(stamp.at, -*stamp.lost_for), .ring = *stamp.lost_in};
+  if (stamp.lost_in && stamp.lost_for && stamp.lost_at) {
+    open_loss_ = {.since = {.steady = *stamp.lost_at, .system = moved(stamp.at, -*stamp.lost_for)},
+                  .ring = *stamp.lost_in};
   }
   if (const Change* const change = change_in(entry);
       change != nullptr && change->kind == ChangeKind::quorum_regained) {
@@ -265,7 +263,7 @@ void Replay::end_boot() {
   });
 }
 
-// Each run has a timeline of its own, so that no entry combines changes of several runs.
+// Each run has a timeline of its own, so that its entries have their own numbers.
 void Replay::begin_run() {
   earlier_runs_ = joined(std::move(earlier_runs_), run_.entries());
   run_ = Timeline{SteadyTime{}};

@@ -32,10 +32,9 @@ bool may_continue_loss(const ClusterState& state) {
 }
 
 void continue_loss(ClusterState& state, const OpenLoss& open) {
-  const SteadyTime since = state.clock.steady + (open.since - state.clock.system);
   if (may_continue_loss(state) && state.present->verdict->ring == open.ring &&
-      since <= state.quorum.lost_since) {
-    state.quorum.whole_loss_since = since;
+      !step_between(open.since, state.clock) && open.since.steady <= state.quorum.lost_since) {
+    state.quorum.whole_loss_since = open.since.steady;
   }
 }
 

@@ -5,9 +5,11 @@
 //
 // - Corosync has ended, and has none when the exporter connects again.
 // - The exporter has restarted, and finds the ring in which the record left the loss. Within one
-//   ring, only a quorum device or an administrator changes the verdict.
+//   ring, only a quorum device or an administrator changes the verdict. The clock must not have
+//   been set meanwhile, because a suspend looks the same.
 //
-// After any other gap, or if the exporter has not seen the beginning, the length is a lower bound.
+// After any other gap, or if the exporter has not seen the beginning or the end when it happened,
+// the length is a lower bound.
 //
 // Pure: the time is an argument.
 #pragma once
@@ -33,7 +35,7 @@ struct Length {
 
 // A loss that was not over when the last run ended.
 struct OpenLoss {
-  SystemTime since{};
+  Moment since{};
   RingId ring{};
   bool operator==(const OpenLoss&) const = default;
 };

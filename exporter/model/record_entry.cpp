@@ -75,10 +75,16 @@ Stamp stamp_of(const ClusterState& state, SteadyTime now) {
     stamp.lost_for = length.lasted;
     stamp.is_lost_at_least = length.is_at_least;
     stamp.lost_in = ring_of_loss(state, now);
+    stamp.lost_at = stamp.lost_in ? state.quorum.whole_loss_since : std::nullopt;
   } else if (view.quorate() == true && !stamp.unsettled_for) {
     stamp.quorum = QuorumState::held;
   }
   return stamp;
+}
+
+std::optional<bool> quorate_at(const Stamp& stamp) {
+  return stamp.quorum == QuorumState::unknown ? std::nullopt
+                                              : std::optional{stamp.quorum == QuorumState::held};
 }
 
 bool is_wrong(const ClusterState& state, SteadyTime now) {
@@ -92,6 +98,12 @@ bool is_wrong(const ClusterState& state, SteadyTime now) {
          (view.clients() != nullptr && !view.clients()->stuck.empty()) ||
          std::ranges::any_of(view.redundant_rings(), &RedundantRing::faulty) ||
          std::ranges::any_of(state.nodes.map(), is_missing) || is_busy(state);
+}
+
+Duration next_entry_within(const Stamp& last) {
+  const auto trouble = last.lost_for ? last.lost_for : last.unsettled_for;
+  return trouble && *trouble + sample_in_trouble < trouble_is_sampled_for ? sample_in_trouble
+                                                                          : sample_in_calm;
 }
 
 Sample sample_of(const ClusterState& state, SteadyTime now) {
@@ -160,10 +172,9 @@ std::uint64_t total_of(const Resets& resets) {
 
 RecordEntry entry_of(const Change& change, Timeline::Place place, const ClusterState& after,
                      SteadyTime now) {
-  const Stamp stamp = stamp_of(after, now);
-  return {
-      .stamp = stamp,
-      .what = Happened{.told = told_of(change, after, on_record_clock(stamp.at)), .place = place}};
+  Told told = told_of(change, after, now);
+  told.at = on_record_clock(on_clock(after.clock, told.at));
+  return {.stamp = stamp_of(after, now), .what = Happened{.told = std::move(told), .place = place}};
 }
 
 RecordEntry entry_of(Change change, Stamp stamp) {

@@ -36,12 +36,14 @@ struct Stamp {
   QuorumState quorum = QuorumState::unknown;
   std::optional<Duration> lost_for{};  // while it is lost (loss.h)
   bool is_lost_at_least = false;
-  std::optional<RingId> lost_in{};  // see ring_of_loss
+  std::optional<RingId> lost_in{};      // see ring_of_loss
+  std::optional<SteadyTime> lost_at{};  // with `lost_in`; the runs of one boot share this clock
   // From a second on. Quorum then does not count as held, whatever corosync last said.
   std::optional<Duration> unsettled_for{};
   bool operator==(const Stamp&) const = default;
 };
 [[nodiscard]] Stamp stamp_of(const ClusterState& state, SteadyTime now);
+[[nodiscard]] std::optional<bool> quorate_at(const Stamp& stamp);
 
 // One change of the timeline.
 struct Happened {
@@ -75,6 +77,13 @@ struct Sample {
 // Samples have values while something is wrong, and for this long after a warning.
 [[nodiscard]] bool is_wrong(const ClusterState& state, SteadyTime now);
 inline constexpr std::chrono::seconds sampled_after_warning{60};
+inline constexpr std::chrono::seconds sample_in_trouble{3};
+inline constexpr std::chrono::seconds sample_in_calm{60};
+// Trouble in which nothing happens for this long, such as a node under repair, gets the pace of
+// calm again. Otherwise it would wear the disk and push out all other entries.
+inline constexpr std::chrono::hours trouble_is_sampled_for{1};
+// If the exporter and the disk work, another entry follows within this time.
+[[nodiscard]] Duration next_entry_within(const Stamp& last);
 [[nodiscard]] Sample sample_of(const ClusterState& state, SteadyTime now);
 
 // What the reader of a report needs to know about the node. Unknown texts are empty.

@@ -105,13 +105,13 @@ void Settlement::look_for_recovery(const std::optional<RingActivity>& before,
 void Settlement::prove(SteadyTime now) {
   proven_ = std::max(proven_.value_or(now), now);
   unsettled_since_.reset();
-  was_ever_proven_ = true;
+  last_proof_ = proven_;
 }
 
 void Settlement::disprove(SteadyTime now) {
   proven_.reset();
   unsettled_since_ = unsettled_since_.value_or(now);
-  has_seen_beginning_ = was_ever_proven_;
+  has_seen_beginning_ = last_proof_.has_value();
 }
 
 void Settlement::look_for_sync(SteadyTime now) {

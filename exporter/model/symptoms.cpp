@@ -53,7 +53,7 @@ std::vector<Change> Symptoms::observe(const Event& event, const ClusterState& be
   if (const auto* const ring = std::get_if<NodeListNotified>(&event)) {
     see_ring(*ring, present, now);
   } else if (const auto* const verdict = std::get_if<QuorumNotified>(&event)) {
-    see_verdict(*verdict, present, now);
+    see_verdict(*verdict, before, now);
   } else if (const auto* const links = std::get_if<ReachabilityRead>(&event)) {
     see_links(*links, present, now);
   } else if (const auto* const statistics = std::get_if<LinkStatisticsRead>(&event)) {
@@ -83,11 +83,15 @@ void Symptoms::see_ring(const NodeListNotified& event, const Present& before, St
   }
 }
 
-void Symptoms::see_verdict(const QuorumNotified& event, const Present& before, SteadyTime now) {
-  const auto since = before.settlement.syncing_since();
-  if (since && event.ring.sequence >= before.settlement.newest_sequence() &&
-      now - *since >= slow_sync_from) {
-    found_.push_back({.kind = ChangeKind::slow_sync, .lasted = now - *since});
+void Symptoms::see_verdict(const QuorumNotified& event, const ClusterState& before,
+                           SteadyTime now) {
+  const Settlement& settlement = before.present->settlement;
+  const auto since = settlement.syncing_since();
+  const SteadyTime seen = seen_until(before, now);
+  if (since && event.ring.sequence >= settlement.newest_sequence() &&
+      seen - *since >= slow_sync_from) {
+    found_.push_back(
+        {.kind = ChangeKind::slow_sync, .lasted = seen - *since, .is_at_least = seen < now});
   }
 }
 

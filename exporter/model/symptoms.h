@@ -44,7 +44,7 @@ class Symptoms {
   };
 
   void see_ring(const NodeListNotified& event, const Present& before, SteadyTime now);
-  void see_verdict(const QuorumNotified& event, const Present& before, SteadyTime now);
+  void see_verdict(const QuorumNotified& event, const ClusterState& before, SteadyTime now);
   void see_links(const ReachabilityRead& event, const Present& before, SteadyTime now);
   void see_flaps(const LinkStatisticsRead& event, const Present& before);
   void see_redundant_rings(const RedundantRings& rings, const Present& before);

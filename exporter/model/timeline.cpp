@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <limits>
 #include <utility>
 
 #include "base/utf8.h"
@@ -37,74 +36,6 @@ std::size_t subjects_of(const TimelineEntry& entry) {
   return count;
 }
 
-// ---- Repetition --------------------------------------------------------------------------------
-
-// One round of a crash loop may consist of several entries, and some rounds lack some of them. So
-// the search for a repetition covers this number of entries.
-constexpr std::size_t most_alternating = 32;
-// A change that repeats after a longer time gets its own entry.
-constexpr std::chrono::hours repeats_within{1};
-
-// The time of the entry; if it combines several, the time of the last one.
-SteadyTime last_begun(const TimelineEntry& entry) {
-  return entry.count > 1 ? entry.told.front().last : entry.told.front().at;
-}
-
-bool are_alike(const Told& one, const Told& other) {
-  if (one.change.kind != other.change.kind) {
-    return false;
-  }
-  Change change = other.change;
-  change.lasted = one.change.lasted;
-  change.times = one.change.times;
-  change.sent = one.change.sent;
-  return one.change == change && one.names == other.names && one.more == other.more;
-}
-
-bool are_alike(const TimelineEntry& one, const TimelineEntry& other) {
-  return std::ranges::equal(one.told, other.told,
-                            [](const Told& a, const Told& b) { return are_alike(a, b); });
-}
-
-bool repeats(const TimelineEntry& earlier, const TimelineEntry& later) {
-  return are_alike(earlier, later) && last_begun(later) - last_begun(earlier) <= repeats_within;
-}
-
-// A damaged record may have any amounts, so the total has a limit.
-template <class Amount>
-void add_to(std::optional<Amount>& total, std::optional<Amount> amount, Amount most) {
-  if (amount) {
-    total = std::min(total.value_or(Amount{}), most - *amount) + *amount;
-  }
-}
-
-// Combines two entries that differ only in their times.
-TimelineEntry merged(TimelineEntry earlier, const TimelineEntry& later) {
-  for (std::size_t i = 0; i < earlier.told.size(); ++i) {
-    Told& into = earlier.told[i];
-    const Told& from = later.told[i];
-    into.last = later.count > 1 ? from.last : from.at;
-    add_to(into.change.lasted, from.change.lasted, Timeline::longest);
-    add_to(into.change.times, from.change.times, std::numeric_limits<std::uint64_t>::max());
-    add_to(into.change.sent, from.change.sent, std::numeric_limits<std::uint64_t>::max());
-  }
-  earlier.count += later.count;
-  return earlier;
-}
-
-// ---- Losses of quorum --------------------------------------------------------------------------
-
-// The changes of quorum in the entry, in their order.
-std::vector<ChangeKind> verdicts_in(const TimelineEntry& entry) {
-  std::vector<ChangeKind> kinds;
-  for (const Told& told : entry.told) {
-    if (is_verdict(told.change.kind)) {
-      kinds.push_back(told.change.kind);
-    }
-  }
-  return kinds;
-}
-
 // Lets `revise` change the newest loss, and keeps that if it returns true.
 template <class Revise>
 bool revise_newest_loss(Timeline::Entries& entries, Revise revise) {
@@ -135,8 +66,19 @@ bool was_alone(const std::vector<Change>& changes, const ClusterState& after) {
 
 }  // namespace
 
+Duration dated_back_by(const Change& change) {
+  return change.kind == ChangeKind::fell_silent ? change.lasted.value_or(Duration{}) : Duration{};
+}
+
 Told told_of(const Change& change, const ClusterState& after, SteadyTime now) {
-  Told fresh{.at = now, .change = change};
+  Told fresh{.at = now - dated_back_by(change), .change = change};
+  if (const SteadyTime seen = seen_until(after, now);
+      seen < now && change.kind != ChangeKind::fell_silent) {
+    fresh.late_by = now - seen;
+  }
+  if (change.kind == ChangeKind::connected && after.present && after.present->verdict) {
+    fresh.quorate = after.present->verdict->quorate;
+  }
   fresh.more = cut(fresh.change.nodes) + cut(fresh.change.links);
   const auto its_own = std::exchange(fresh.change.names, {});
   for (std::size_t i = 0; i < fresh.change.nodes.size(); ++i) {
@@ -149,8 +91,9 @@ Told told_of(const Change& change, const ClusterState& after, SteadyTime now) {
   return fresh;
 }
 
+// Each corosync starts without quorum, so that is neither good nor a warning.
 Weight weight_of(const Told& told) {
-  return told.is_of_shutdown ? Weight::info : weight_of(told.change);
+  return told.is_of_shutdown || told.quorate == false ? Weight::info : weight_of(told.change);
 }
 
 Names names_of(const ClusterState& state) {
@@ -192,7 +135,7 @@ void Timeline::note(const std::vector<Change>& changes, const ClusterState& afte
   }
   now = std::max(now, newest_word_);
   newest_word_ = now;
-  follow_verdict(changes, after, now);
+  follow_gaps(changes, after, now);
   follow_silence(after, now);
   for (const Change& change : changes) {
     add(told_of(change, after, now), std::exchange(place, Place::newest_entry));
@@ -210,12 +153,16 @@ void Timeline::add(Told told, Place place) {
     newest = *entries_.back();
     entries_.pop_back();
   } else {
-    fold_repetition();
     newest.number = ++made_;
   }
   subjects_ += told.names.size();
+  auto later = entries_.end();
+  while (dated_back_by(told.change) > Duration::zero() && later != entries_.begin() &&
+         (*std::prev(later))->told.front().at > told.at) {
+    --later;
+  }
   newest.told.push_back(std::move(told));
-  entries_.push_back(std::make_shared<const TimelineEntry>(std::move(newest)));
+  entries_.insert(later, std::make_shared<const TimelineEntry>(std::move(newest)));
   drop_oldest();
 }
 
@@ -235,65 +182,6 @@ bool Timeline::lacks_names() const {
   return std::ranges::any_of(entries_, [](const auto& entry) {
     return std::ranges::any_of(entry->told, model::lacks_names);
   });
-}
-
-// Called when a new entry begins, so the newest entry is complete. If the same entry already exists
-// twice, at intervals of less than `repeats_within`, these two become one.
-void Timeline::fold_repetition() {
-  if (entries_.empty()) {
-    return;
-  }
-  if (!verdicts_in(*entries_.back()).empty()) {
-    fold_losses();
-    return;
-  }
-  const auto end =
-      entries_.rbegin() + static_cast<std::ptrdiff_t>(std::min(entries_.size(), most_alternating));
-  const auto before = [end](Entries::reverse_iterator later) {
-    const auto found = std::find_if(
-        std::next(later), end, [&](const auto& earlier) { return are_alike(*earlier, **later); });
-    return found != end && repeats(**found, **later) ? found : end;
-  };
-  const auto second = before(entries_.rbegin());
-  const auto first = second != end ? before(second) : end;
-  if (first != end) {
-    fold(static_cast<std::size_t>(entries_.rend() - first) - 1,
-         static_cast<std::size_t>(entries_.rend() - second) - 1);
-  }
-}
-
-// The same for a round of entries from a loss to its end. No other change of quorum may lie between
-// the three rounds, or an end would stand before its loss.
-void Timeline::fold_losses() {
-  if (verdicts_in(*entries_.back()).back() != ChangeKind::quorum_regained) {
-    return;
-  }
-  std::vector<std::size_t> found;  // the entries with a change of quorum, newest first
-  std::size_t round = 0;           // how many of them belong to the newest round
-  for (std::size_t back = 1; back <= std::min(entries_.size(), most_alternating); ++back) {
-    if (const auto verdicts = verdicts_in(*entries_[entries_.size() - back]); !verdicts.empty()) {
-      found.push_back(entries_.size() - back);
-      round = round == 0 && verdicts.front() == ChangeKind::quorum_lost ? found.size() : round;
-    }
-  }
-  if (found.size() < 3 * round) {
-    return;
-  }
-  for (std::size_t i = 0; i < 2 * round; ++i) {
-    if (!repeats(*entries_[found[i + round]], *entries_[found[i]])) {
-      return;
-    }
-  }
-  for (std::size_t i = round; i < 2 * round; ++i) {
-    fold(found[i + round], found[i]);
-  }
-}
-
-void Timeline::fold(std::size_t earlier, std::size_t later) {
-  entries_[earlier] =
-      std::make_shared<const TimelineEntry>(merged(*entries_[earlier], *entries_[later]));
-  subjects_ -= subjects_of(*entries_[later]);
-  entries_.erase(entries_.begin() + static_cast<std::ptrdiff_t>(later));
 }
 
 void Timeline::drop_oldest() {
@@ -319,8 +207,8 @@ bool Timeline::continue_loss(Entries& entries, SteadyTime began, std::optional<D
   });
 }
 
-void Timeline::follow_verdict(const std::vector<Change>& changes, const ClusterState& after,
-                              SteadyTime now) {
+void Timeline::follow_gaps(const std::vector<Change>& changes, const ClusterState& after,
+                           SteadyTime now) {
   bool follows_gap = was_alone(changes, after);
   bool flips = false;
   for (const Change& change : changes) {
@@ -328,8 +216,14 @@ void Timeline::follow_verdict(const std::vector<Change>& changes, const ClusterS
     flips |= is_verdict(change.kind);
   }
   // If the verdict differs after a gap, it changed at an unknown time in between.
+  const bool is_late = seen_until(after, now) < now;
   if (follows_gap || flips) {
-    verdict_since_ = Since{.at = now, .exact = !follows_gap};
+    verdict_since_ = Since{.at = now, .exact = !follows_gap && !is_late};
+  }
+  if (is_late && std::ranges::any_of(changes, is_membership, &Change::kind)) {
+    membership_exact_from_ = now + Duration{1};
+  } else if (follows_gap) {
+    membership_exact_from_ = now;
   }
 }
 
@@ -338,7 +232,7 @@ void Timeline::follow_silence(const ClusterState& after, SteadyTime now) {
     unknown_since_.reset();
   } else if (!unknown_since_ && !is_silence_unconfirmed(after, now)) {
     // An earlier time stays, for example if the connection is lost after a silence.
-    unknown_since_ = is_silent(after, now) ? silent_since(after) : now;
+    unknown_since_ = is_silent(after, now) ? after.present->last_word : now;
   }
 }
 

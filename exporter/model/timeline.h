@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The newest changes, with their times and the names that the nodes had then. If the same change
-// repeats, as in a crash loop, all but the newest one or two are combined into one entry with a
-// count. A loss of quorum is combined only together with its end.
+// The newest changes in their order, with their times and the names that the nodes had then.
 //
 // The size is limited, whatever corosync announces: entries, nodes and links, and bytes of a name.
 //
@@ -33,8 +31,10 @@ struct Told {
   Change change{};
   std::vector<std::string> names{};
   std::size_t more = 0;
-  SteadyTime last{};  // only if the entry combines several: `at` is the first time, this the last
-  bool is_of_shutdown = false;  // the record shows that a clean shutdown of the machine caused it
+  // It was noticed after a pause of the exporter, so it may be this much older than `at`.
+  std::optional<Duration> late_by{};
+  std::optional<bool> quorate{};  // only of `connected`
+  bool is_of_shutdown = false;    // the record shows that a clean shutdown of the machine caused it
   bool operator==(const Told&) const = default;
 };
 [[nodiscard]] Weight weight_of(const Told& told);
@@ -47,18 +47,18 @@ using Names = std::map<NodeId, std::string>;
 [[nodiscard]] NodeId node_at(const Told& told, std::size_t index);
 [[nodiscard]] Told named(Told told, const Names& names);
 
+// How much earlier than it was noticed the change stands: a silence begins with the last answer.
+[[nodiscard]] Duration dated_back_by(const Change& change);
+
 // `change`, which led to the state `after`, within the limits of a Told.
 [[nodiscard]] Told told_of(const Change& change, const ClusterState& after, SteadyTime now);
 
 // Related changes that happened together.
 struct TimelineEntry {
-  std::uint64_t number = 0;  // consecutive, starts at 1
+  std::uint64_t number = 0;  // in the order in which they were noticed, from 1
   // Never empty, and contains each kind at most once. After a loss of quorum is over, `lasted` in
   // its change is its duration.
   std::vector<Told> told{};
-  // The number of entries that this one combines. They differ only in their times. `number` is that
-  // of the first one, and `lasted`, `times` and `sent` are totals.
-  std::uint64_t count = 1;
   bool operator==(const TimelineEntry&) const = default;
 };
 
@@ -100,6 +100,7 @@ class Timeline {
   static void revise(Entries& entries, const Revision& revision);
   void revise(const Revision& revision) { revise(entries_, revision); }
   [[nodiscard]] bool lacks_names() const;
+  [[nodiscard]] bool has_dropped() const { return made_ > entries_.size(); }  // its oldest entries
 
   // Gives the newest loss of quorum this length, unless it has one.
   void end_loss(Length length);
@@ -112,17 +113,15 @@ class Timeline {
   // Since when the current quorum verdict is true. It begins again after a time in which the state
   // was unknown. Valid while corosync is up; empty before the first verdict.
   [[nodiscard]] std::optional<Since> verdict_since() const { return verdict_since_; }
+  // Before this time, nodes may have joined or left unseen, or at another time than was noted.
+  [[nodiscard]] SteadyTime membership_exact_from() const { return membership_exact_from_; }
   // Since when corosync has been silent or not connected; if one followed the other, since the
   // first. Empty while corosync is up, and until the silence has been noted.
   [[nodiscard]] std::optional<SteadyTime> unknown_since() const { return unknown_since_; }
 
  private:
-  void follow_verdict(const std::vector<Change>& changes, const ClusterState& after,
-                      SteadyTime now);
+  void follow_gaps(const std::vector<Change>& changes, const ClusterState& after, SteadyTime now);
   void follow_silence(const ClusterState& after, SteadyTime now);
-  void fold_repetition();
-  void fold_losses();
-  void fold(std::size_t earlier, std::size_t later);
   void drop_oldest();
 
   SteadyTime begun_;
@@ -131,6 +130,7 @@ class Timeline {
   std::size_t subjects_ = 0;  // of all entries
   SteadyTime newest_word_;    // events may arrive in another order than that of their times
   std::optional<Since> verdict_since_;
+  SteadyTime membership_exact_from_;
   std::optional<SteadyTime> unknown_since_;
 };
 

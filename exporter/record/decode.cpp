@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/utf8.h"
+#include "model/boot_clock.h"
 #include "record/format.h"
 
 namespace corosync_exporter::record {
@@ -120,11 +121,13 @@ std::optional<RingId> read_ring(const std::optional<Fields>& ring) {
 }
 
 Stamp read_stamp(const Fields& line) {
+  const auto lost_at = line.seconds("lost_at_uptime_seconds");
   return {.at = line.time("at"),
           .quorum = named_in(quorum_states, line.text("quorum")),
           .lost_for = line.seconds("lost_seconds"),
           .is_lost_at_least = line.flag("lost_at_least") == true,
           .lost_in = read_ring(line.object("lost_in")),
+          .lost_at = lost_at ? std::optional{SteadyTime{*lost_at}} : std::nullopt,
           .unsettled_for = line.seconds("unsettled_seconds")};
 }
 
@@ -135,9 +138,8 @@ std::optional<std::pair<std::uint32_t, std::uint32_t>> read_step(const Fields& l
                 : std::nullopt;
 }
 
-Happened read_change(const Fields& line, ChangeKind kind, SystemTime at) {
-  Told told{.at = on_record_clock(at),
-            .change = {.kind = kind,
+Happened read_change(const Fields& line, ChangeKind kind, const Stamp& stamp) {
+  Told told{.change = {.kind = kind,
                        .lasted = line.seconds("seconds"),
                        .is_at_least = line.flag("at_least") == true,
                        .votes = read_step(line, "from_votes", "to_votes"),
@@ -149,8 +151,13 @@ Happened read_change(const Fields& line, ChangeKind kind, SystemTime at) {
                                   .service = line.text("service"),
                                   .socket = line.number<std::uint32_t>("socket").value_or(0),
                                   .is_behind = line.flag("behind") == true}},
-            .more = line.number<std::uint32_t>("more").value_or(0)};
+            .more = line.number<std::uint32_t>("more").value_or(0),
+            .late_by = line.seconds("late_seconds")};
   Change& change = told.change;
+  // `at` is rounded down, which must not put a silence before the events of the last answer.
+  told.at = on_record_clock(
+      moved(stamp.at, -std::chrono::floor<std::chrono::milliseconds>(dated_back_by(change))));
+  told.quorate = kind == ChangeKind::connected ? quorate_at(stamp) : std::nullopt;
   for (const Fields& node : line.list("nodes")) {
     change.nodes.push_back(node.node());
     told.names.push_back(node.text("name"));
@@ -252,7 +259,7 @@ RecordEntry read_entry(const Fields& line) {
   if (kind == "sample") {
     entry.what = read_sample(line);
   } else if (const auto change = change_kind_from(kind)) {
-    entry.what = read_change(line, *change, entry.stamp.at);
+    entry.what = read_change(line, *change, entry.stamp);
   } else if (kind == "setup") {
     entry.what = read_setup(line);
   } else if (kind == "resets") {

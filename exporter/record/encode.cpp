@@ -42,6 +42,9 @@ void put_quorum(Line& line, const Stamp& stamp) {
     line["lost_in"] = {{"id", static_cast<std::uint32_t>(ring->leader)},
                        {"sequence", ring->sequence}};
   }
+  if (stamp.lost_at) {
+    put(line, "lost_at_uptime_seconds", std::optional{stamp.lost_at->time_since_epoch()});
+  }
   put(line, "unsettled_seconds", stamp.unsettled_for);
 }
 
@@ -77,6 +80,7 @@ void put_facts(Line& line, const Happened& happened) {
   if (change.is_at_least) {
     line["at_least"] = true;
   }
+  put(line, "late_seconds", happened.told.late_by);
   put(line, "times", change.times);
   put(line, "sent", change.sent);
   put(line, "ring", change.ring);

@@ -25,8 +25,9 @@ void Sampler::follow(const ClusterState& state, std::span<const RecordEntry> new
 }
 
 SteadyTime Sampler::due(SteadyTime now) const {
-  const bool is_fresh = follows_warning(now) || (wrong_since_ && now - *wrong_since_ < lasting);
-  return last_sample_ + (is_fresh ? in_trouble : in_calm);
+  const bool is_fresh =
+      follows_warning(now) || (wrong_since_ && now - *wrong_since_ < trouble_is_sampled_for);
+  return last_sample_ + (is_fresh ? sample_in_trouble : sample_in_calm);
 }
 
 RecordEntry Sampler::sample(const ClusterState& state, SteadyTime now) {
@@ -36,7 +37,7 @@ RecordEntry Sampler::sample(const ClusterState& state, SteadyTime now) {
 }
 
 bool Sampler::follows_warning(SteadyTime now) const {
-  return last_warning_ && now - *last_warning_ < after_warning;
+  return last_warning_ && now - *last_warning_ < sampled_after_warning;
 }
 
 }  // namespace corosync_exporter::record

@@ -15,14 +15,6 @@ namespace corosync_exporter::record {
 
 class Sampler {
  public:
-  static constexpr std::chrono::seconds in_trouble{3};
-  static constexpr std::chrono::seconds in_calm{60};
-  // A warning counts as trouble for this long, although the state may not show it.
-  static constexpr std::chrono::seconds after_warning = model::sampled_after_warning;
-  // Trouble in which nothing happens for this long, such as a node under repair, gets the pace of
-  // calm again. Otherwise it would wear the disk and push out all other entries.
-  static constexpr std::chrono::hours lasting{1};
-
   explicit Sampler(SteadyTime begun) : last_sample_{begun} {}
 
   // Call it with each new state, and the changes that led to it.

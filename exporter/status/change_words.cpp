@@ -2,6 +2,7 @@
 #include "status/change_words.h"
 
 #include <algorithm>
+#include <string_view>
 #include <vector>
 
 #include "model/connect_block.h"
@@ -60,23 +61,16 @@ std::string mtu(const Told& told, const char* fell_or_rose) {
          std::to_string(from) + " to " + std::to_string(to) + " bytes";
 }
 
-// How long it lasted. `often`: the entry combines several changes, and this is their total.
-std::string lasted(const Change& change, bool often) {
-  const std::string text =
-      duration_text(change.lasted.value_or(Duration::zero())) + (often ? " in total" : "");
+std::string lasted(const Change& change, std::string_view how = "") {
+  const std::string text = duration_text(change.lasted.value_or(Duration::zero())).append(how);
   return change.is_at_least
              ? "at least " + text + ", not counting the time in which the state was unknown"
              : text;
 }
 
-// " 3 times", or nothing if the sentence says as much. `count`: of the changes that it combines.
-std::string how_often(const Change& change, std::uint64_t count) {
-  const std::uint64_t times = change.times.value_or(count);
-  if (times == count) {
-    return "";
-  }
-  return count > 1 ? " (" + std::to_string(times) + " in total)"
-                   : " " + std::to_string(times) + " times";
+// " 3 times", or nothing for once.
+std::string how_often(const Change& change) {
+  return change.times.value_or(1) == 1 ? "" : " " + std::to_string(*change.times) + " times";
 }
 
 // "its links went down and the token was lost". Empty if there was no sign.
@@ -123,12 +117,11 @@ std::string recovery_in_words(const Client& client) {
          ", or has gone";
 }
 
-std::string phrase(const Told& told, std::optional<Length> loss_so_far, std::uint64_t count) {
-  const bool often = count > 1;
+std::string phrase(const Told& told, std::optional<Length> loss_so_far) {
   const Change& change = told.change;
   switch (change.kind) {
     case ChangeKind::connected:
-      return "connected to corosync";
+      return std::string{"connected to corosync: "} + quorum_in_words(told.quorate);
     case ChangeKind::connection_failed:
       return with_detail(why_not_connected(*change.failure), *change.failure);
     case ChangeKind::disconnected:
@@ -136,7 +129,8 @@ std::string phrase(const Told& told, std::optional<Length> loss_so_far, std::uin
           has_ended(*change.failure) ? "corosync ended" : "connection to corosync lost",
           *change.failure);
     case ChangeKind::fell_silent:
-      return "corosync does not answer: its state counts as unknown";
+      return change.lasted ? "last answer before corosync fell silent: its state counts as unknown"
+                           : "corosync does not answer: its state counts as unknown";
     case ChangeKind::answers_again:
       return "corosync answers again";
     case ChangeKind::nodes_left:
@@ -149,13 +143,13 @@ std::string phrase(const Told& told, std::optional<Length> loss_so_far, std::uin
       return nodes(told) + was_or_were(told) + " removed from the configuration";
     case ChangeKind::quorum_lost:
       if (change.lasted) {
-        return "quorum lost for " + lasted(change, often);
+        return "quorum lost for " + lasted(change);
       }
       return loss_so_far ? "quorum lost, " + for_at_least(loss_so_far->is_at_least) +
                                age_text(loss_so_far->lasted) + " so far"
                          : "quorum lost";
     case ChangeKind::quorum_regained:
-      return "quorum regained after " + lasted(change, often);
+      return "quorum regained after " + lasted(change);
     case ChangeKind::source_failed:
       return "reading from " + std::string{name_of(*change.source)} +
              " failed: " + describe(*change.failure);
@@ -177,39 +171,39 @@ std::string phrase(const Told& told, std::optional<Length> loss_so_far, std::uin
       return "expected votes changed from " + std::to_string(change.votes->first) + " to " +
              std::to_string(change.votes->second);
     case ChangeKind::clock_put_forward:
-      return "the system clock was set forward by " + lasted(change, often);
+      return "the system clock was set forward by " + lasted(change);
     case ChangeKind::clock_put_back:
-      return "the system clock was set back by " + lasted(change, often);
+      return "the system clock was set back by " + lasted(change);
     case ChangeKind::token_lost:
-      return "token lost" + how_often(change, count);
+      return "token lost" + how_often(change);
     case ChangeKind::consensus_timed_out:
-      return "consensus timed out" + how_often(change, count);
+      return "consensus timed out" + how_often(change);
     case ChangeKind::departure_observed: {
       const std::string seen = signs(told);
       return "before " + nodes(told) + " left, " +
              (seen.empty() ? "no lost token was seen here" : seen);
     }
     case ChangeKind::scheduling_pause:
-      return "corosync did not run for " + lasted(change, often || change.times > 1U) +
-             (change.times > count ? ", in " + counted(*change.times, "pause") : "");
+      return "corosync did not run for " +
+             (change.times > 1U
+                  ? lasted(change, " in total") + ", in " + counted(*change.times, "pause")
+                  : lasted(change));
     case ChangeKind::links_flapped:
       return links(told) + " went down and up again" +
-             (change.times > (told.names.size() + told.more) * count ? how_often(change, count)
-                                                                     : "");
+             (change.times > told.names.size() + told.more ? how_often(change) : "");
     case ChangeKind::retransmits:
       return "this node sent " + counted(*change.times, "message") + " again, and " +
-             counted(*change.sent, "new one") + ", within " + lasted(change, often) +
+             counted(*change.sent, "new one") + ", within " + lasted(change) +
              " (the sender counts retransmits, not the node that misses them)";
     case ChangeKind::slow_sync:
-      return "the sync of the new membership took " + lasted(change, often);
+      return "the sync of the new membership took " + lasted(change);
     case ChangeKind::sync_stuck:
-      return "a new ring has formed, but its sync has not ended after " + lasted(change, often) +
+      return "a new ring has formed, but its sync has not ended after " + lasted(change) +
              ", so the membership shown is old";
     case ChangeKind::membership_unsettled:
-      return "quorum in doubt: a change of the membership has not ended after " +
-             lasted(change, often);
+      return "quorum in doubt: a change of the membership has not ended after " + lasted(change);
     case ChangeKind::membership_settled:
-      return "the membership settled after " + lasted(change, often);
+      return "the membership settled after " + lasted(change);
     case ChangeKind::network_fault:
       return "corosync cannot form a ring, and suspects a firewall or the network interface";
     case ChangeKind::network_fault_over:
@@ -239,6 +233,12 @@ std::string phrase(const Told& told, std::optional<Length> loss_so_far, std::uin
              " of the next entries: the disk did not take them";
   }
   return "";
+}
+
+std::string how_late(const Told& told) {
+  return told.late_by ? " (noticed up to " + duration_text(*told.late_by) +
+                            " late, because the exporter did not run)"
+                      : "";
 }
 
 bool begins_with_its_nodes(ChangeKind kind) {
@@ -275,7 +275,14 @@ const Told& headline(const TimelineEntry& entry) {
 
 Weight weight_of(const TimelineEntry& entry) { return weight_of(headline(entry)); }
 
-std::string in_words(const Told& told) { return phrase(told, std::nullopt, 1); }
+std::string in_words(const Told& told) { return phrase(told, std::nullopt) + how_late(told); }
+
+const char* quorum_in_words(std::optional<bool> quorate) {
+  if (!quorate) {
+    return "quorum unknown";
+  }
+  return *quorate ? "quorate" : "without quorum";
+}
 
 std::string sentence(const TimelineEntry& entry, std::optional<Length> loss_so_far) {
   const Told& first = headline(entry);
@@ -283,11 +290,10 @@ std::string sentence(const TimelineEntry& entry, std::optional<Length> loss_so_f
   for (const Told& told : entry.told) {
     nodes_told += is_membership(told.change.kind) ? told.change.nodes.size() : 0;
   }
-  const bool often = entry.count > 1;
   const Told* const departure = departure_in(entry);
   const auto words = [&](const Told& told) {
     const bool has_signs = departure != nullptr && told.change.kind == ChangeKind::nodes_left;
-    return phrase(told, loss_so_far, entry.count) + (has_signs ? how_they_left(*departure) : "");
+    return phrase(told, loss_so_far) + (has_signs ? how_they_left(*departure) : "");
   };
   std::string text = words(first);
   for (const Told& told : entry.told) {
@@ -302,15 +308,12 @@ std::string sentence(const TimelineEntry& entry, std::optional<Length> loss_so_f
       text += "; " + words(told);
     }
   }
-  if (often) {
-    return std::to_string(entry.count) + " times: " + text;
-  }
   const bool begins_with_a_name =
       begins_with_its_nodes(first.change.kind) && !first.names.front().empty();
   if (!begins_with_a_name && text[0] >= 'a' && text[0] <= 'z') {
     text[0] = static_cast<char>(text[0] - 'a' + 'A');
   }
-  return text;
+  return text + how_late(first);
 }
 
 }  // namespace corosync_exporter::status

@@ -120,9 +120,13 @@ Html since(const Status& status) {
   if (!status.since || (status.is_overdue && status.verdict == Standing::quorate)) {
     return {};
   }
-  return Html{} << "<p class='since'>since " << time_element(status.since->at, status.now)
-                << (status.since->exact ? ", for " : " or earlier, for at least ")
-                << age_element(status.since->at, status.now) << "</p>";
+  const bool is_unconfirmed =
+      status.verdict == Standing::quorate && status.confirmed_at >= status.since->at;
+  const Since shown =
+      is_unconfirmed ? Since{.at = *status.confirmed_at, .exact = true} : *status.since;
+  return Html{} << "<p class='since'>since " << time_element(shown.at, status.now)
+                << (shown.exact ? ", for " : " or earlier, for at least ")
+                << age_element(shown.at, status.now) << "</p>";
 }
 
 // Whether the missing votes are enough for quorum. With a tie breaker, half of all votes may be.
@@ -490,7 +494,6 @@ Html state_of(const NodeView& node, const Status& status) {
            : node.missing ? "missing"
                           : "not configured")
        << "</span>";
-  // The last change may be unknown: it happened while corosync did not run here.
   if (!*node.member && node.left_at && node.left_at > node.joined_at) {
     html << "<span class='more'>left " << time_element(*node.left_at, status.now)
          << ",</span> <span class='more'>" << age_element(*node.left_at, status.now)
@@ -568,7 +571,7 @@ Html device_of(const NodeView& node) {
   Html html;
   html << "<span class='state'>" << icon(node.qdevice->casting_vote ? "good" : "warning")
        << (node.qdevice->casting_vote ? "votes" : "no vote") << "</span><span class='more'>"
-       << (node.qdevice->alive ? "alive" : "not alive")
+       << (node.qdevice->alive ? "corosync-qdevice runs" : "corosync-qdevice is silent")
        << (node.qdevice->master_wins ? ", master wins" : "") << "</span>";
   if (!node.device_info.empty()) {
     html << "<span class='more'>" << node.device_info << "</span>";

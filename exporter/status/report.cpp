@@ -18,16 +18,16 @@ namespace {
 
 constexpr const char* watchdog_claims_it = "; its watchdog says that it reset the machine";
 
-std::string quorum_in_words(const Stamp& stamp) {
-  const std::string unsettled =
-      stamp.unsettled_for ? ", membership unsettled for " + age_text(*stamp.unsettled_for) : "";
-  if (stamp.quorum == QuorumState::lost) {
-    return "without quorum" +
-           (stamp.lost_for ? " " + for_at_least(stamp.is_lost_at_least) + age_text(*stamp.lost_for)
-                           : "") +
-           unsettled;
-  }
-  return (stamp.quorum == QuorumState::held ? "quorate" : "quorum unknown") + unsettled;
+// The words after "quorate" or "without quorum".
+std::string lengths_in_words(const Stamp& stamp) {
+  const bool is_lost = stamp.quorum == QuorumState::lost && stamp.lost_for;
+  return (is_lost ? " " + for_at_least(stamp.is_lost_at_least) + age_text(*stamp.lost_for) : "") +
+         (stamp.unsettled_for ? ", membership unsettled for " + age_text(*stamp.unsettled_for)
+                              : "");
+}
+
+std::string stamp_in_words(const Stamp& stamp) {
+  return quorum_in_words(quorate_at(stamp)) + lengths_in_words(stamp);
 }
 
 void append(std::string& list, const std::string& item) {
@@ -35,7 +35,7 @@ void append(std::string& list, const std::string& item) {
 }
 
 std::string sample_in_words(const Stamp& stamp, const Sample& sample, const Names& names) {
-  std::string text = quorum_in_words(stamp);
+  std::string text = stamp_in_words(stamp);
   if (sample.members) {
     append(text, counted(*sample.members, "member"));
   }
@@ -71,8 +71,7 @@ std::string event_in_words(const Told& told, const RecordEntry& entry) {
   if (told.change.kind == ChangeKind::exporter_started && !entry.boot.empty()) {
     return words + ", in boot " + entry.boot;
   }
-  return told.change.kind == ChangeKind::connected ? words + ": " + quorum_in_words(entry.stamp)
-                                                   : words;
+  return told.change.kind == ChangeKind::connected ? words + lengths_in_words(entry.stamp) : words;
 }
 
 // REQUIRES: it is a change or a sample.
@@ -104,7 +103,7 @@ std::string resets_in_words(const Resets& resets) {
   }
   const Reset& newest = *resets.newest;
   return text + "; the newest after " + rfc3339(newest.last_entry.at) + ", " +
-         quorum_in_words(newest.last_entry) + (newest.by_watchdog ? watchdog_claims_it : "");
+         stamp_in_words(newest.last_entry) + (newest.by_watchdog ? watchdog_claims_it : "");
 }
 
 }  // namespace
@@ -132,10 +131,12 @@ void Report::take(const RecordEntry& entry) {
   }
   if (const auto* const happened = std::get_if<Happened>(&entry.what)) {
     const Told told = named(happened->told, replay_.names());
-    events_.push_back(
-        {.at = entry.stamp.at,
-         .words = event_in_words(told, entry),
-         .unnamed = lacks_names(told) ? std::make_shared<const RecordEntry>(entry) : nullptr});
+    Event event{
+        .at = on_clock(record_clock, told.at),
+        .words = event_in_words(told, entry),
+        .unnamed = lacks_names(told) ? std::make_shared<const RecordEntry>(entry) : nullptr};
+    const bool is_dated_back = event.at < entry.stamp.at;
+    insert(std::move(event), is_dated_back ? final_events_ : events_.size());
   } else if (std::holds_alternative<Sample>(entry.what)) {
     samples_.push_back(entry);
     while (std::chrono::abs(entry.stamp.at - samples_.front().stamp.at) > samples_before_reset) {
@@ -181,7 +182,7 @@ void Report::add_end(const Told& end) {
   const auto& newest = replay_.resets().newest;
   if (end.change.kind == ChangeKind::host_reset && newest) {
     add_samples();
-    event.words += "; " + quorum_in_words(newest->last_entry);
+    event.words += "; " + stamp_in_words(newest->last_entry);
     unclaimed_ = events_.size();
     final_events_ = events_.size() + 1;  // they belong to the boot before
   }
@@ -198,15 +199,18 @@ void Report::take_setup(const Setup& setup) {
   setup_.host = setup.host;
 }
 
-// Each goes before the events that followed it.
 void Report::add_samples() {
   for (RecordEntry& sample : std::exchange(samples_, {})) {
     const SystemTime at = sample.stamp.at;
-    const auto earlier = std::find_if(events_.rbegin(), events_.rend(),
-                                      [at](const Event& event) { return event.at <= at; });
-    events_.insert(earlier.base(),
-                   {.at = at, .unnamed = std::make_shared<const RecordEntry>(std::move(sample))});
+    insert({.at = at, .unnamed = std::make_shared<const RecordEntry>(std::move(sample))}, 0);
   }
+}
+
+void Report::insert(Event event, std::size_t from) {
+  const auto earlier =
+      std::find_if(events_.rbegin(), events_.rend() - static_cast<std::ptrdiff_t>(from),
+                   [&](const Event& other) { return other.at <= event.at; });
+  events_.insert(earlier.base(), std::move(event));
 }
 
 std::vector<std::string> Report::head() const {
@@ -240,7 +244,7 @@ std::vector<std::string> Report::head() const {
   if (first_) {
     lines.push_back("record: from " + rfc3339(*first_) + " to " + rfc3339(last_.at) +
                     (has_clean_end_ ? ""
-                                    : ", then " + quorum_in_words(last_) +
+                                    : ", then " + stamp_in_words(last_) +
                                           "; the exporter still runs, or ended without a stop"));
   }
   for (const Unreadable& unreadable : unreadable_) {

@@ -46,6 +46,8 @@ class Report {
   void add_end(const model::Told& end);
   void take_setup(const model::Setup& setup);
   void add_samples();
+  // Before the events that followed it, but behind the first `from` events.
+  void insert(Event event, std::size_t from);
   [[nodiscard]] std::vector<std::string> head() const;
 
   model::Replay replay_;

@@ -76,7 +76,8 @@ Html reset_card(const Status& status) {
     } else {
       html << "<p class='again'><b>Reset " << story.number << "</b> came after ";
     }
-    html << time_element(story.reset.last_entry.at, status.now) << ". "
+    html << time_element(story.reset.last_entry.at, status.now) << ", probably up to "
+         << duration_text(next_entry_within(story.reset.last_entry)) << " later. "
          << what_is_known(story.reset) << "</p>" << signs_before(story, status.now);
   }
   html << "<p>";

@@ -63,7 +63,11 @@ std::string older_version(const View& view, NodeId id, const Node& node) {
                : "";
 }
 
-std::vector<NodeView> nodes_of(const View& view, SteadyTime now, const Machine& machine) {
+std::vector<NodeView> nodes_of(const View& view, const Timeline& timeline, SteadyTime now,
+                               const Machine& machine) {
+  const auto if_exact = [&](std::optional<SteadyTime> at) {
+    return at >= timeline.membership_exact_from() ? at : std::nullopt;
+  };
   auto concerns = concerns_about_each(view, now, machine);
   const auto found = partition_of(view);
   const auto* const partition = std::get_if<Partition>(&found);
@@ -85,8 +89,8 @@ std::vector<NodeView> nodes_of(const View& view, SteadyTime now, const Machine& 
                      .device_info = view.device_info_of(id),
                      .joins = node.joins,
                      .leaves = node.leaves,
-                     .joined_at = node.last_joined,
-                     .left_at = node.last_left,
+                     .joined_at = if_exact(node.last_joined),
+                     .left_at = if_exact(node.last_left),
                      .links = links_of(view, id),
                      .last_link = view.last_link_to(id),
                      .without = is_foretold ? std::optional{foretell(*partition, {id}, Stop::clean)}
@@ -381,10 +385,11 @@ std::vector<SourceView> sources_of(const ClusterState& state, SteadyTime now) {
 Since unknown_since(const ClusterState& state, const Timeline& timeline) {
   if (const auto noted = timeline.unknown_since()) {
     // When the exporter starts, it cannot know how long corosync has been in this state.
-    return {.at = *noted, .exact = *noted != timeline.begun()};
+    return {.at = *noted,
+            .exact = *noted != timeline.begun() && seen_until(state, *noted) == *noted};
   }
   // No event reports silence. The timeline notes it shortly after it began.
-  return {.at = silent_since(state), .exact = true};
+  return {.at = state.present->last_word, .exact = true};
 }
 
 // A corosync under load may miss a reading, too. But it answers the question that follows on a new
@@ -425,7 +430,15 @@ void judge(Status& status, const View& view, const Timeline& timeline,
     status.since = unknown_since(view.state(), timeline);
     return;
   }
-  status.since = timeline.verdict_since();
+  if (view.has_provider()) {
+    status.loss_so_far = length_of_loss(view.state(), status.now.steady);
+  }
+  const auto& loss = status.loss_so_far;
+  status.since = loss ? Since{.at = status.now.steady - loss->lasted, .exact = !loss->is_at_least}
+                      : timeline.verdict_since();
+  if (const Present& present = *view.state().present; !status.is_settled) {
+    status.confirmed_at = status.may_hang ? present.last_word : present.settlement.last_proof();
+  }
   if (const auto quorate = view.quorate()) {
     status.verdict = *quorate ? Standing::quorate : Standing::not_quorate;
   } else {
@@ -460,7 +473,7 @@ Status status_of(const Snapshot& snapshot, Moment now, std::optional<SteadyTime>
                 .is_overdue = view.is_overdue(now.steady),
                 .waiting_for_all = view.waiting_for_all(),
                 .listed = view.listed(),
-                .nodes = nodes_of(view, now.steady, machine),
+                .nodes = nodes_of(view, timeline, now.steady, machine),
                 .sources = sources_of(state, now.steady),
                 .quorum_losses = state.quorum.losses,
                 .without_quorum = time_without_quorum(state, now.steady)};
@@ -478,9 +491,6 @@ Status status_of(const Snapshot& snapshot, Moment now, std::optional<SteadyTime>
     status.ring = membership->ring;
     status.members = membership->members.size();
   }
-  if (view.has_provider()) {
-    status.loss_so_far = length_of_loss(state, now.steady);
-  }
   if (const Totem* const totem = view.totem()) {
     status.crypto = totem->settings.crypto;
   }
@@ -497,7 +507,7 @@ void add_storage(Status& status, Storage storage) {
                     (storage.up == false ? storage.problem : "the disk does not answer")});
     std::ranges::stable_sort(status.warnings, {}, &Warning::kind);
   }
-  if (storage.history) {
+  if (storage.history && !status.timeline->has_dropped()) {  // or the list would have a hole
     status.earlier = storage.history->earlier;
     continue_earlier_loss(status);
   }

@@ -60,7 +60,7 @@ struct NodeView {
   std::string device_info{};  // published by the quorum device; usually empty
   std::uint64_t joins = 0;
   std::uint64_t leaves = 0;
-  std::optional<SteadyTime> joined_at{};  // the last time
+  std::optional<SteadyTime> joined_at{};  // the last time, if that is known exactly
   std::optional<SteadyTime> left_at{};
   std::vector<LinkView> links{};
   std::optional<model::LinkNumber> last_link{};  // the only working one of several
@@ -146,7 +146,8 @@ struct Status {
   std::string reason{};  // why the verdict is unknown, as a sentence without its full stop
   std::optional<model::Failure> failure{};  // the failed call behind the reason
   std::optional<model::Since> since{};
-  std::optional<bool> last_verdict{};  // whether this node was quorate at the last verdict
+  std::optional<SteadyTime> confirmed_at{};  // the last time; only while it is not settled
+  std::optional<bool> last_verdict{};        // whether this node was quorate at the last verdict
   std::optional<model::Length> loss_so_far{};
 
   std::optional<model::ClusterInfo> info{};

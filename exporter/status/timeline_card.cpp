@@ -16,7 +16,6 @@ constexpr std::size_t entries_in_sight = 12;  // the others are folded
 // `now`: on the clock that the entry's times are on.
 Html timeline_entry(const TimelineEntry& entry, Moment now, std::optional<Length> loss_so_far) {
   const Told& first = headline(entry);
-  const SteadyTime at = entry.count > 1 ? first.last : first.at;
   const std::string_view weight = name_of(weight_of(entry));
   Html html;
   html << "<li class='" << weight << "'>" << time_element(first.at, now) << icon(weight)
@@ -24,13 +23,17 @@ Html timeline_entry(const TimelineEntry& entry, Moment now, std::optional<Length
   if (loss_so_far) {
     html << for_at_least(loss_so_far->is_at_least)
          << age_element(now.steady - loss_so_far->lasted, now) << " so far";
-  } else if (entry.count > 1) {
-    html << "last " << time_element(at, now) << ", " << age_element(at, now) << " ago";
   } else {
-    html << age_element(at, now) << " ago";
+    html << age_element(first.at, now) << " ago";
   }
   html << "</span></li>";
   return html;
+}
+
+bool is_full(const Status& status) {
+  const Timeline::Entries& earlier = status.earlier;
+  return status.timeline->has_dropped() || earlier.size() == Timeline::most_entries ||
+         (!earlier.empty() && earlier.front()->number > 1);
 }
 
 }  // namespace
@@ -55,8 +58,12 @@ Html timeline_card(const Status& status) {
     html << "<details><summary>" << count - entries_in_sight << " earlier</summary><ol>" << older
          << "</ol></details>";
   }
-  html << "<p class='begun'>" << (count == 0 ? "Nothing yet. " : "") << "Watching since "
-       << time_element(status.timeline->begun(), status.now);
+  html << "<p class='begun'>" << (count == 0 ? "Nothing yet. " : "");
+  if (is_full(status)) {
+    html << "This list is full. The " << (history_of(status) != nullptr ? "report" : "log")
+         << " has the older events. ";
+  }
+  html << "Watching since " << time_element(status.timeline->begun(), status.now);
   if (history_of(status) != nullptr) {
     html << ". <a class='act' href='api/v1/report'>Report of the whole record</a>";
   }

@@ -38,6 +38,8 @@ Json event(const Told& told, Moment now) {
   if (change.is_at_least) {
     object["at_least"] = true;
   }
+  add(object, "late_seconds", told.late_by);
+  add(object, "quorate", told.quorate);
   if (change.votes) {
     object["from_votes"] = change.votes->first;
     object["to_votes"] = change.votes->second;
@@ -75,11 +77,6 @@ Json entry(const TimelineEntry& entry, std::optional<Length> loss_so_far, Moment
               {"at", value(first.at, now)},
               {"severity", name_of(weight_of(entry))},
               {"summary", sentence(entry, loss_so_far)}};
-  if (entry.count > 1) {
-    object["count"] = entry.count;
-    object["first"] = value(first.at, now);
-    object["last"] = value(first.last, now);
-  }
   object["events"] = list(entry.told, [now](const Told& told) { return event(told, now); });
   return object;
 }

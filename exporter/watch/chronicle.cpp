@@ -6,7 +6,6 @@
 #include <utility>
 #include <variant>
 
-#include "model/apply.h"
 #include "watch/change_log.h"
 
 namespace corosync_exporter::watch {

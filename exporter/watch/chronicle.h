@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "base/log.h"
+#include "model/apply.h"
 #include "model/changes.h"
 #include "model/cluster_state.h"
 #include "model/events.h"
@@ -41,6 +42,7 @@ class Chronicle {
   void look_for_step(Moment now);  // only the latter
 
   void continue_loss(const model::OpenLoss& open) { model::continue_loss(state_, open); }
+  void follow_pause(model::OwnPause pause) { model::follow_pause(state_, pause); }
 
   void publish();
 

@@ -208,7 +208,7 @@ void Watcher::seek_proof() {
     proof_pause_.reset();
     return;
   }
-  poll_.start(*proof_pause_);
+  poll_after(now, *proof_pause_);
   *proof_pause_ *= 2;
 }
 
@@ -226,6 +226,7 @@ void Watcher::lost(const CorosyncError& error) {
   }
   collector_.end(std::move(subscription_));
   take(Disconnected{.failure = error.failure()}, noticed);
+  poll_due_.reset();
   retry_after(error.is_refusal() ? End::refused : End::failed);
 }
 
@@ -256,11 +257,26 @@ void Watcher::poll() {
   if (!subscription_) {
     return;
   }
-  polled_at_ = current_moment().steady;
+  const SteadyTime now = current_moment().steady;
+  poll_after(now, timing_.poll_interval);
+  polled_at_ = now;
   probed_ = false;
   are_clients_due_ = true;
   ask({.statistics = true});
-  poll_.start(timing_.poll_interval);
+}
+
+void Watcher::poll_after(SteadyTime now, Duration delay) {
+  look_for_pause(now);
+  poll_due_ = now + delay;
+  poll_.start(delay);
+}
+
+// Callbacks have no time of their own. If the poll is overdue, the exporter has not run, and they
+// may have waited since the last poll. A pause between two polls goes unnoticed.
+void Watcher::look_for_pause(SteadyTime now) {
+  if (poll_due_ && now - *poll_due_ > timing_.call_limit) {
+    chronicle_.follow_pause({.began = polled_at_, .ended = now});
+  }
 }
 
 void Watcher::check_calls() {
@@ -332,6 +348,7 @@ void Watcher::take_from_kernel(Event event) {
 }
 
 void Watcher::take(Event event, Moment at) {
+  look_for_pause(at.steady);
   chronicle_.take(std::move(event), at);
   if (subscription_ && !silence_.is_running() && !is_silent(state(), at.steady)) {
     wait_for_silence();  // corosync was silent until now

@@ -76,6 +76,8 @@ class Watcher {
   void finished(const Collector::Done& done);
   void ask(Request request);  // the collector, for readings
   void poll();
+  void poll_after(SteadyTime now, Duration delay);
+  void look_for_pause(SteadyTime now);
   void seek_proof();
   void check_calls();  // while a call is under way
   void look_for_silence();
@@ -98,6 +100,7 @@ class Watcher {
   bool busy_told_ = false;               // logged: corosync does not answer readings
   bool probed_ = false;                  // since the last poll
   SteadyTime polled_at_;                 // last
+  std::optional<SteadyTime> poll_due_;   // while it is subscribed
   std::optional<Duration> proof_pause_;  // until the next poll, while it seeks the first proof
   std::unique_ptr<Subscription> subscription_;
 

@@ -18,6 +18,7 @@
 #include "program.h"
 #include "record/reader.h"
 #include "status/json.h"
+#include "status/page.h"
 #include "status/status.h"
 #include "watch/chronicle.h"
 
@@ -178,6 +179,31 @@ void status_as_json(benchmark::State& bench) {
   }
 }
 
+// Three nodes, of which one has left and joined this number of times.
+template <class Render>
+void time_events(benchmark::State& bench, Render render) {
+  Snapshot snapshot = *Program{cluster_of(3, links)}.newest();
+  Timeline timeline = *snapshot.timeline;
+  const Moment now = current_moment();
+  for (int i = 0; i < 2 * bench.range(); ++i) {
+    const ChangeKind kind = i % 2 == 0 ? ChangeKind::nodes_left : ChangeKind::nodes_joined;
+    timeline.note({{.kind = kind, .nodes = {NodeId{3}}}}, snapshot.state, now.steady,
+                  Timeline::Place::new_entry);
+  }
+  snapshot.timeline = std::make_shared<const Timeline>(std::move(timeline));
+  std::size_t bytes = 0;
+  for (auto _ : bench) {
+    bytes = render(status_of(snapshot, now)).size();
+  }
+  bench.counters["bytes"] = static_cast<double>(bytes);
+}
+void events_on_the_page(benchmark::State& bench) {
+  time_events(bench, [](const Status& status) { return status_page(status, {}); });
+}
+void events_as_json(benchmark::State& bench) {
+  time_events(bench, [](const Status& status) { return status_json(status, "1", "1"); });
+}
+
 // A part of the status.
 void notes_of_members(benchmark::State& bench) {
   const auto snapshot = snapshot_of(bench);
@@ -244,6 +270,8 @@ BY_NODES(page_of_new_state);
 BY_NODES(page_of_same_state);
 BY_NODES(page_after_a_merge);
 BY_NODES(status_as_json);
+BENCHMARK(events_on_the_page)->Arg(0)->Arg(Timeline::most_entries / 2);
+BENCHMARK(events_as_json)->Arg(0)->Arg(Timeline::most_entries / 2);
 BY_NODES(notes_of_members);
 BY_NODES(checks_without_edit);
 BY_NODES(checks_of_an_edit);

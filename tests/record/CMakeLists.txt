@@ -13,6 +13,7 @@ add_unit_tests(record_tests THREADS
     sampler_test.cpp
     shown_test.cpp
     symptoms_test.cpp
+    times_test.cpp
     trouble_test.cpp
     writer_test.cpp
   LIBRARIES exposition print_model record status)

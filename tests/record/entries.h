@@ -61,10 +61,17 @@ class Script {
   }
   Script& tell(Change change, std::vector<std::string> names = {},
                Timeline::Place place = Timeline::Place::new_entry) {
-    return add(Happened{.told = {.at = on_record_clock(stamp_.at),
-                                 .change = std::move(change),
-                                 .names = std::move(names)},
-                        .place = place});
+    Told told{.at = on_record_clock(stamp_.at) - dated_back_by(change),
+              .names = std::move(names),
+              .late_by = std::exchange(late_by_, std::nullopt),
+              .quorate = change.kind == ChangeKind::connected ? quorate_at(stamp_) : std::nullopt};
+    told.change = std::move(change);
+    return add(Happened{.told = std::move(told), .place = place});
+  }
+  // For the next change.
+  Script& late(Duration by) {
+    late_by_ = by;
+    return *this;
   }
   Script& tell(ChangeKind kind) { return tell(Change{.kind = kind}); }
   Script& start(std::optional<Duration> uptime = {}) {
@@ -94,6 +101,7 @@ class Script {
  private:
   Stamp stamp_{.at = time_after(123ms)};
   std::string boot_ = "a";
+  std::optional<Duration> late_by_;
   Resets resets_;
   std::vector<RecordEntry> entries_;
 };
@@ -212,7 +220,7 @@ inline std::vector<RecordEntry> entries_of_added_kinds() {
   const Client slow{.service = "cpg", .socket = 4712, .is_behind = true};
   script.tell({.kind = ChangeKind::client_stuck, .client = slow});
   script.tell({.kind = ChangeKind::client_stuck_over, .client = slow});
-  script.unsettled({}).tell({.kind = ChangeKind::membership_settled, .lasted = 12s});
+  script.late(7s).unsettled({}).tell({.kind = ChangeKind::membership_settled, .lasted = 12s});
   return script.entries();
 }
 

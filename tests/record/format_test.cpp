@@ -66,6 +66,7 @@ TEST(FormatTest, EachKindOfChangeIsDocumented) {
 TEST(FormatTest, AddedFieldsAreReadAsTheyWereWritten) {
   Script script;
   script.start(12500ms).add(model::Setup{.names = {{id(1), "node1"}, {id(7), "node7"}}});
+  script.tell({.kind = ChangeKind::fell_silent, .lasted = 15s, .is_at_least = true});
   const Reset first{
       .last_entry = {.at = time_after(1s)}, .detected = time_after(2s), .by_watchdog = true};
   script.add(Resets{.newest = Reset{}, .incident = Incident{.resets = 3, .first = first}});

@@ -130,12 +130,11 @@ TEST(HistoryTest, NodesGetTheirNamesFromLaterEntries) {
   EXPECT_THAT(report_of(script.entries()), ::testing::HasSubstr("link 0 to node2 down"));
 }
 
-TEST(HistoryTest, TotalsOfADamagedRecordDoNotOverflow) {
+TEST(HistoryTest, ASilenceOfADamagedRecordDoesNotOverflow) {
   Script script;
-  for (int i = 0; i < 6; ++i) {
-    script.tell({.kind = ChangeKind::slow_sync, .lasted = Timeline::longest - 1s});
-  }
-  EXPECT_EQ(replayed(script).history().earlier[0]->told[0].change.lasted, Timeline::longest);
+  script.tell({.kind = ChangeKind::fell_silent, .lasted = Timeline::longest - 1s});
+  EXPECT_THAT(report_of(found_in_text(text_of(script.entries())).entries),
+              ::testing::HasSubstr("1970-01-01T00:00:00.000Z - last answer"));
 }
 
 }  // namespace

@@ -98,13 +98,13 @@ TEST(LossTest, AnEndOrABeginningThatTheExporterHasNotSeenIsSaid) {
 // The record of a run that has stopped in the middle of its loss, and the start of the next one.
 class RestartTest : public ::testing::Test {
  protected:
-  void restart(const Story& first, const std::string& boot = "a") {
+  void restart(const Story& first, const std::string& boot = "a", Duration step = {}) {
     const Stamp last = stamp_of(first.state(), first.now().steady);
     add({.kind = ChangeKind::exporter_started}, {.at = last.at - 1h});
     add({.kind = ChangeKind::quorum_lost},
         {.at = last.at - 4200ms, .quorum = QuorumState::lost, .lost_for = 0s});
     add({.kind = ChangeKind::exporter_stopped}, last);
-    next_.wait(first.now().steady - beginning.steady + 8s);
+    next_.set_clock(step).wait(first.now().steady - beginning.steady + 8s);
     add({.kind = ChangeKind::exporter_started}, {.at = next_.now().system}, boot);
   }
 
@@ -131,6 +131,9 @@ TEST_F(RestartTest, TheSameRingProvesTheWholeLength) {
   restart(not_quorate());
   find(ring_of_the_loss);
   EXPECT_THAT(lengths_in(shown_with(next_, record_)), ElementsAre("Quorum lost, for 17 s so far"));
+  const Since since = shown_with(next_).since.value();
+  EXPECT_TRUE(since.exact);
+  EXPECT_EQ(std::chrono::round<std::chrono::milliseconds>(next_.now().steady - since.at), 17203ms);
   const auto whole = ElementsAre("Quorum regained after 17.2 s", "Quorum lost for 17.2 s");
   EXPECT_THAT(lengths_in(shown_with(regains(next_), record_)), whole);
 
@@ -156,6 +159,16 @@ TEST_F(RestartTest, NorDoesARingOfAnotherBoot) {
   restart(not_quorate(), "b");
   find(ring_of_the_loss);
   EXPECT_EQ(shown_with(next_).loss_so_far, (Length{.lasted = 5s, .is_at_least = true}));
+}
+
+TEST_F(RestartTest, NorOneAfterTheClockWasSet) {
+  for (const Duration step : {Duration{1h}, Duration{1s}, Duration{-1s}}) {
+    next_ = Story{};
+    record_.clear();
+    restart(not_quorate(), "a", step);
+    find(ring_of_the_loss);
+    EXPECT_EQ(shown_with(next_).loss_so_far, (Length{.lasted = 5s, .is_at_least = true}));
+  }
 }
 
 TEST_F(RestartTest, NorOneWithAQuorumDevice) {

@@ -58,10 +58,12 @@ TEST(SamplerTest, ASampleHasLinksTokenAndVotes) {
                               {.node = id(2), .number = 1},
                               {.node = id(3), .number = 0}}}));
   const Story story = not_quorate();
-  EXPECT_EQ(stamp_of(story.state(), story.now().steady), (Stamp{.at = story.now().system,
-                                                                .quorum = QuorumState::lost,
-                                                                .lost_for = 4203ms,
-                                                                .lost_in = ring(1, 20)}));
+  EXPECT_EQ(stamp_of(story.state(), story.now().steady),
+            (Stamp{.at = story.now().system,
+                   .quorum = QuorumState::lost,
+                   .lost_for = 4203ms,
+                   .lost_in = ring(1, 20),
+                   .lost_at = story.now().steady - 4203ms}));
 }
 
 TEST(SamplerTest, OfManyLinksItHasThoseThatAreDown) {

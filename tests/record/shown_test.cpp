@@ -133,6 +133,34 @@ TEST(ShownTest, TheCardStaysForAWeek) {
             "<section class='reset card' hidden></section>");
 }
 
+TEST(ShownTest, AFullListSaysWhereTheOlderEventsAre) {
+  const auto run_with = [](std::size_t entries) {
+    Story story = quorate();
+    while (story.timeline().entries().back()->number < entries) {
+      story.verdict(!story.state().present->verdict->quorate, ring(1, 8));
+    }
+    return story;
+  };
+  const auto record_with = [](std::size_t entries) {
+    Script script;
+    script.start();
+    for (std::size_t i = 1; i < entries; ++i) {
+      script.tell(ChangeKind::reloaded);
+    }
+    return storage_with(script.entries());
+  };
+  constexpr std::size_t most = Timeline::most_entries;
+  const auto says_full = HasSubstr("This list is full. The report has the older events.");
+  const status::Status whole = status_with(record_with(most - 1), run_with(most));
+  EXPECT_THAT(status_page(whole, {}), Not(HasSubstr("is full")));
+  EXPECT_EQ(whole.earlier.size(), most - 1);
+  EXPECT_THAT(status_page(status_with(record_with(most + 1)), {}), says_full);
+  const status::Status cut = status_with(record_with(2), run_with(most + 1));
+  EXPECT_THAT(status_page(cut, {}), says_full);
+  EXPECT_THAT(cut.earlier, ::testing::IsEmpty()) << "the list must have no hole";
+  EXPECT_THAT(status_page(status_with({}, run_with(most + 1)), {}), HasSubstr("The log has"));
+}
+
 TEST(ShownTest, AStalledDiskIsAWarning) {
   EXPECT_THAT(status_with({.up = true, .unsynced = 1s}).warnings, ::testing::IsEmpty());
   const auto warnings = status_with({.up = true, .unsynced = 11s}).warnings;

@@ -251,8 +251,8 @@ TEST_F(SymptomsTest, ClearedCountersAndANewConnectionAreNoEvents) {
   take(Disconnected{lost});
   counters = before;
   connect();
-  EXPECT_THAT(sentences(),
-              ElementsAre(::testing::StartsWith("Corosync ended"), "Connected to corosync"));
+  EXPECT_THAT(sentences(), ElementsAre(::testing::StartsWith("Corosync ended"),
+                                       "Connected to corosync: quorate"));
 }
 
 }  // namespace

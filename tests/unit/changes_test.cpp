@@ -75,7 +75,8 @@ TEST(ChangesTest, SilenceIsReportedWithoutAnyEvent) {
   const SteadyTime then = story.now().steady;
   ClusterState state = story.state();
   EXPECT_EQ(fall_silent(state, then + 15s), std::nullopt);
-  EXPECT_EQ(fall_silent(state, then + 16s), Change{.kind = ChangeKind::fell_silent});
+  EXPECT_EQ(fall_silent(state, then + 16s),
+            (Change{.kind = ChangeKind::fell_silent, .lasted = 16s, .is_at_least = true}));
   EXPECT_EQ(fall_silent(state, then + 17s), std::nullopt);
 }
 

@@ -113,7 +113,7 @@ TEST(StatusTest, WithoutAnyConnectionTheStateIsUnknownSinceTheStart) {
 TEST(StatusTest, SilenceHasATimeBeforeTheLoopNoticesIt) {
   Story story = Story{}.connect();
   form(story, ring(1, 8), true, ids({1, 2, 3}));
-  const Since since{.at = story.now().steady + 15s, .exact = true};
+  const Since since{.at = story.now().steady, .exact = true};
   Moment later = story.now();
   later.steady += 15s + 500ms;
   later.system += 15s + 500ms;

@@ -8,8 +8,8 @@
 //                                  .wait(5s)
 //                                  .state();
 //
-// Only wait() advances the time, and only set_clock() changes the clock. All stories start at the
-// same arbitrary moment.
+// Only wait() and pause() advance the time, and only set_clock() changes the clock. All stories
+// start at the same arbitrary moment.
 #pragma once
 
 #include <cerrno>
@@ -70,6 +70,13 @@ class Story {
     if (const auto silence = fall_silent(state_, now_.steady)) {
       note({*silence});
     }
+    return *this;
+  }
+  // The exporter does not run for this time, and notices that afterwards.
+  Story& pause(Duration duration) {
+    follow_pause(state_, {.began = now_.steady, .ended = now_.steady + duration});
+    now_.steady += duration;
+    now_.system += duration;
     return *this;
   }
   // Sets the system clock forward, or back if `by` is negative.

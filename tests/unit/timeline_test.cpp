@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -77,17 +78,6 @@ TEST(TimelineTest, AStepOfTheClockHasItsOwnEntryAndDoesNotMoveOthers) {
   EXPECT_EQ(entries[1]->told[0].at, left);
   EXPECT_EQ(entries[2]->told[0].at, left + 1s);
   EXPECT_EQ(entries[3]->told[0].at, left + 1s);
-}
-
-TEST(TimelineTest, RepeatedStepsOfTheClockAreCombined) {
-  Story story = linked_and_quorate();
-  for (int i = 1; i <= 10; ++i) {
-    story.wait(1s).set_clock(i * 1min).then(ExpectedVotesNotified{});
-  }
-  EXPECT_EQ(kinds(story),
-            (Kinds{{connected}, {clock_put_forward}, {clock_put_forward}, {clock_put_forward}}));
-  EXPECT_EQ(story.timeline().entries()[1]->count, 8);
-  EXPECT_EQ(story.timeline().entries()[1]->told[0].change.lasted, 36min);
 }
 
 TEST(TimelineTest, ALateVerdictHasItsOwnEntry) {
@@ -202,20 +192,21 @@ TEST(TimelineTest, TheVerdictBeginsAgainOnlyIfAllOthersHaveLeftAndJoined) {
             (Since{.at = story.now().steady, .exact = false}));
 }
 
-TEST(TimelineTest, SilenceBeginsAtStaleAfterEvenIfItIsNoticedLater) {
+TEST(TimelineTest, SilenceBeginsWithTheLastAnswerAndStandsThere) {
   Story story = linked_and_quorate();
   const SteadyTime last_heard = story.now().steady - 10s;
   EXPECT_EQ(story.timeline().unknown_since(), std::nullopt);
-  story.wait(1h);
-  EXPECT_EQ(story.timeline().unknown_since(), last_heard + 15s);
-  EXPECT_EQ(kinds(story), (Kinds{{connected}, {fell_silent}}));
+  story.set_clock(1min).wait(1s).wait(1h);
+  EXPECT_EQ(story.timeline().unknown_since(), last_heard);
+  EXPECT_EQ(kinds(story), (Kinds{{connected}, {fell_silent}, {clock_put_forward}}));
+  EXPECT_EQ(story.timeline().entries()[1]->told[0].at, last_heard);
   story.then(links(true, true));
   EXPECT_EQ(story.timeline().unknown_since(), std::nullopt);
 }
 
 TEST(TimelineTest, SilenceThatEndsInALostConnectionIsOneOutage) {
   Story story = linked_and_quorate();
-  const SteadyTime silent_at = story.now().steady - 10s + 15s;
+  const SteadyTime silent_at = story.now().steady - 10s;
   story.wait(5s + 1ms).wait(25s).disconnect();
   EXPECT_EQ(story.timeline().unknown_since(), silent_at);
 
@@ -321,34 +312,24 @@ void crash(Story& story, std::uint64_t round) {
   story.then(formed(together, {}, ids({2, 3}))).verdict(true, together).wait(7s);
 }
 
-std::vector<TimelineEntry> all_of(const Story& story) {
-  std::vector<TimelineEntry> entries;
-  for (const auto& entry : story.timeline().entries()) {
-    entries.push_back(*entry);
-  }
-  return entries;
-}
-
-TEST(TimelineTest, ACrashLoopDoesNotDisplaceTheHourBeforeIt) {
+TEST(TimelineTest, EachRoundOfACrashLoopStandsAtItsOwnTime) {
   Story story = linked_and_quorate();
-  for (std::uint32_t i = 0; i < 60; ++i) {
-    story.then(VotesRead{{.expected = i}}).wait(1min).then(links(i % 2 == 0, true));
-  }
-  story.then(VotesRead{{.expected = 60}});
-  const std::vector<TimelineEntry> hour = all_of(story);
-  ASSERT_GT(hour.size(), 60);
-  for (std::uint64_t round = 0; round < 1000; ++round) {
+  std::vector<std::pair<ChangeKind, SteadyTime>> happened;
+  for (std::uint64_t round = 0; round < 20; ++round) {
+    happened.emplace_back(disconnected, story.now().steady);
     crash(story, round);
+    happened.emplace_back(quorum_lost, story.now().steady - 10s);
+    happened.emplace_back(quorum_regained, story.now().steady - 7s);
   }
-  const std::vector<TimelineEntry> now = all_of(story);
-  ASSERT_GT(now.size(), hour.size());
-  EXPECT_EQ(std::vector(now.begin(), now.begin() + static_cast<std::ptrdiff_t>(hour.size())), hour);
-  EXPECT_LT(now.size(), hour.size() + 32);
-  std::uint64_t lost = 0;
-  for (const TimelineEntry& entry : now) {
-    lost += entry.told[0].change.kind == disconnected ? entry.count : 0;
+  std::vector<std::pair<ChangeKind, SteadyTime>> told;
+  for (const auto& entry : story.timeline().entries()) {
+    for (const Told& one : entry->told) {
+      if (is_verdict(one.change.kind) || one.change.kind == disconnected) {
+        told.emplace_back(one.change.kind, one.at);
+      }
+    }
   }
-  EXPECT_EQ(lost, 1000);
+  EXPECT_EQ(told, happened);
 }
 
 TEST(TimelineTest, ForgottenNodesKeepTheirNames) {
@@ -368,95 +349,6 @@ TEST(TimelineTest, ForgottenNodesKeepTheirNames) {
   EXPECT_EQ(told[0].names, (std::vector{cut, cut}));
   EXPECT_EQ(told[0].change.names, std::vector<std::string>{}) << "names are stored only once";
   EXPECT_EQ(told[1].names, std::vector{cut});
-}
-
-TEST(TimelineTest, FromTheThirdRepetitionEarlierOnesAreCombined) {
-  Story story = linked_and_quorate();
-  std::vector<SteadyTime> lost_at;
-  for (int i = 1; i <= 5; ++i) {
-    lost_at.push_back(story.now().steady);
-    story.verdict(false, ring(1, 8)).wait(i * 1s).verdict(true, ring(1, 8)).wait(10s);
-  }
-  EXPECT_EQ(kinds(story), (Kinds{{connected},
-                                 {quorum_lost},
-                                 {quorum_regained},
-                                 {quorum_lost},
-                                 {quorum_regained},
-                                 {quorum_lost},
-                                 {quorum_regained}}))
-      << "the newest one is not complete yet";
-  story.then(VotesRead{{.expected = 3}}).then(VotesRead{{.expected = 4}});
-  EXPECT_EQ(kinds(story), (Kinds{{connected},
-                                 {quorum_lost},
-                                 {quorum_regained},
-                                 {quorum_lost},
-                                 {quorum_regained},
-                                 {expected_votes}}));
-  const TimelineEntry& folded = *story.timeline().entries()[1];
-  EXPECT_EQ(folded.number, 2);
-  EXPECT_EQ(folded.count, 4);
-  EXPECT_EQ(folded.told[0].at, lost_at[0]);
-  EXPECT_EQ(folded.told[0].last, lost_at[3]);
-  EXPECT_EQ(folded.told[0].change.lasted, 1s + 2s + 3s + 4s);
-  const TimelineEntry& newest = *story.timeline().entries()[3];
-  EXPECT_EQ(newest.count, 1);
-  EXPECT_EQ(newest.told[0].at, lost_at[4]);
-  EXPECT_EQ(newest.told[0].change.lasted, 5s);
-}
-
-TEST(TimelineTest, ReturnsAreNotCombinedWithoutTheirLosses) {
-  Story story = linked_and_quorate();
-  for (std::uint32_t i = 1; i <= 5; ++i) {
-    const RingId alone = ring(1, 8 + 4 * i);
-    story.then(formed(alone, ids({1 + i}))).verdict(false, alone).wait(2s);
-    story.verdict(true, alone).wait(10s);
-  }
-  story.then(VotesRead{{.expected = 3}}).then(VotesRead{{.expected = 4}});
-  EXPECT_EQ(std::ranges::count(all_of(story), 1, &TimelineEntry::count), 1 + 5 * 2 + 1);
-}
-
-TEST(TimelineTest, ALossThatEndsWithinItsEntryIsCombinedToo) {
-  Story story = linked_and_quorate();
-  for (std::uint32_t i = 1; i <= 5; ++i) {
-    const RingId next = ring(1, 8 + 4 * i);
-    story.then(formed(next, ids({2}))).verdict(false, next).verdict(true, next).wait(10s);
-  }
-  EXPECT_EQ(story.timeline().entries()[1]->count, 3);
-}
-
-TEST(TimelineTest, OnlySimilarEntriesAreCombined) {
-  Story story = linked_and_quorate();
-  for (int i = 0; i < 5; ++i) {
-    const auto node = ids({static_cast<std::uint32_t>(2 + i % 2)});
-    story.then(formed(ring(1, 12 + 4 * static_cast<std::uint64_t>(i)), node));
-  }
-  EXPECT_EQ(
-      kinds(story),
-      (Kinds{{connected}, {nodes_left}, {nodes_left}, {nodes_left}, {nodes_left}, {nodes_left}}))
-      << "the third time is not complete yet";
-  story.then(formed(ring(1, 40), ids({2, 3})));
-  EXPECT_EQ(
-      kinds(story),
-      (Kinds{{connected}, {nodes_left}, {nodes_left}, {nodes_left}, {nodes_left}, {nodes_left}}));
-  EXPECT_EQ(story.timeline().entries()[1]->told[0].change.nodes, ids({2}));
-  EXPECT_EQ(story.timeline().entries()[1]->count, 2);
-  EXPECT_EQ(story.timeline().entries()[2]->told[0].change.nodes, ids({3}));
-  EXPECT_EQ(story.timeline().entries()[2]->count, 1);
-}
-
-TEST(TimelineTest, RepetitionsAfterMoreThanAnHourAreNotCombined) {
-  const auto entries = [](Duration pause) {
-    Story story = linked_and_quorate();
-    for (std::uint64_t i = 0; i < 10; ++i) {
-      story.then(formed(ring(1, 12 + 4 * i), ids({2}))).verdict(true, ring(1, 12 + 4 * i));
-      for (Duration passed{}; passed < pause; passed += 10s) {
-        story.wait(10s).then(Answered{story.now().steady});
-      }
-    }
-    return story.timeline().entries().size();
-  };
-  EXPECT_EQ(entries(1h), 4) << "connected; eight repetitions; the newest two";
-  EXPECT_EQ(entries(1h + 10s), 11);
 }
 
 // Each outage has one beginning, whatever ends or follows it.
@@ -489,31 +381,17 @@ TEST(TimelineTest, EntriesAreAlwaysInOrderAndBounded) {
     SCOPED_TRACE(seed);
     RandomEvents random{seed};
     Story story;
-    std::uint64_t dropped = 0;
-    auto look = [&, before = Timeline::Entries{}]() mutable {
-      const auto& after = story.timeline().entries();
-      for (const auto& entry : before) {
-        dropped += entry->number < after.front()->number ? entry->count : 0;
-      }
-      before = after;
-    };
     for (int i = 0; i < 2000; ++i) {
-      story.wait(random.pause());
-      look();
-      story.then(random.event());
-      look();
+      story.wait(random.pause()).then(random.event());
     }
     const auto& entries = story.timeline().entries();
     ASSERT_FALSE(entries.empty());
     EXPECT_LE(entries.size(), Timeline::most_entries);
-    overflowed += entries.front()->number > 1 ? 1 : 0;
-    std::uint64_t number = 0;
-    std::uint64_t kept = 0;
+    overflowed += story.timeline().has_dropped() ? 1 : 0;
+    std::set<std::uint64_t> numbers;
     SteadyTime last_at = beginning.steady;
     for (const auto& entry : entries) {
-      EXPECT_GT(entry->number, number);
-      number = entry->number;
-      kept += entry->count;
+      EXPECT_TRUE(numbers.insert(entry->number).second);
       ASSERT_FALSE(entry->told.empty());
       std::vector<ChangeKind> kinds;
       for (const Told& told : entry->told) {
@@ -523,7 +401,8 @@ TEST(TimelineTest, EntriesAreAlwaysInOrderAndBounded) {
         kinds.push_back(told.change.kind);
       }
     }
-    EXPECT_EQ(dropped + kept, entries.back()->number) << "entries are kept, counted or dropped";
+    numbers.erase(numbers.begin(), numbers.lower_bound(*numbers.rbegin() - entries.size() / 2));
+    EXPECT_EQ(numbers.size(), entries.size() / 2 + 1) << "only the oldest entries go";
   }
   EXPECT_EQ(overflowed, 4) << "all sequences must overflow the timeline";
 }

@@ -263,7 +263,7 @@ TEST_F(WatcherTest, TheTimelineIsPublishedWithTheState) {
   EXPECT_EQ(told[1].at, state_.quorum.last_change);
 }
 
-TEST_F(WatcherTest, ManyRepeatedChangesAreCombinedInTheTimeline) {
+TEST_F(WatcherTest, OfManyChangesTheNewestStayInTheTimeline) {
   constexpr std::uint64_t flips = 2000;
   start();
   run_until_settled();
@@ -274,13 +274,8 @@ TEST_F(WatcherTest, ManyRepeatedChangesAreCombinedInTheTimeline) {
   ASSERT_TRUE(run_until([&] { return state_.quorum.changes == flips; }));
   const auto& entries = timeline_->entries();
   EXPECT_GT(entries.back()->number, flips);
-  EXPECT_EQ(entries.size(), 7U)
-      << "connected; the newest two losses and returns, and all before them";
-  std::uint64_t told = 0;
-  for (const auto& entry : entries) {
-    told += entry->count;
-  }
-  EXPECT_EQ(told, entries.back()->number);
+  EXPECT_EQ(entries.size(), Timeline::most_entries);
+  EXPECT_EQ(entries.back()->number - entries.front()->number + 1, entries.size());
 }
 
 // ---- Readings ----------------------------------------------------------------------------------
@@ -692,6 +687,20 @@ TEST_F(HangTest, APauseOfTheExporterItselfIsNotSilence) {
   pause.start(0ms);
   ASSERT_TRUE(run_until([&] { return is_over && is_up(state_, now()); }));
   EXPECT_EQ(log_lines(), 1U);  // connected
+}
+
+TEST_F(HangTest, WhatArrivesAfterAnOverduePollIsLate) {
+  Timing timing = quick();
+  timing.call_limit = 1s;
+  start(timing);
+  run_until_settled();
+  fake_corosync::change([](Cluster& cluster) { cluster.quorate = false; });
+  fake_corosync::send_quorum_quorum();
+  const SteadyTime sent = now();
+  std::this_thread::sleep_for(timing.call_limit + 2 * timing.poll_interval);
+  ASSERT_TRUE(run_until([&] { return state_.quorum.losses == 1; }));
+  const Told& told = timeline_->entries().back()->told.at(0);
+  EXPECT_LE(told.at - told.late_by.value_or(0s), sent);
 }
 
 // A signal interrupts the loop's wait as a pause does. libqb then begins that wait anew, so under

@@ -325,18 +325,12 @@ TEST(WordsTest, ARegainOfQuorumMakesAnEntryGood) {
   EXPECT_EQ(weight_of(both), Weight::good);
 }
 
-TEST(WordsTest, ACombinedEntrySaysHowManyItReplaces) {
-  TimelineEntry several =
-      entry({left(), {.change = {.kind = ChangeKind::quorum_lost, .lasted = 90s}}});
-  several.count = 12;
-  EXPECT_EQ(sentence(several), "12 times: quorum lost for 90 s in total; node2 and node 3 left");
-
-  TimelineEntry tokens{.told = {{.change = {.kind = ChangeKind::token_lost, .times = 4}}}};
-  EXPECT_EQ(sentence(tokens), "Token lost 4 times");
-  tokens.count = 4;
-  EXPECT_EQ(sentence(tokens), "4 times: token lost");
-  tokens.count = 3;
-  EXPECT_EQ(sentence(tokens), "3 times: token lost (4 in total)");
+TEST(WordsTest, SeveralLostTokensAreCounted) {
+  const auto lost = [](std::uint64_t times) {
+    return sentence(entry({{.change = {.kind = ChangeKind::token_lost, .times = times}}}));
+  };
+  EXPECT_EQ(lost(1), "Token lost");
+  EXPECT_EQ(lost(4), "Token lost 4 times");
 }
 
 TEST(WordsTest, OnlyTheFirstOfManyNodesAndLinksAreNamed) {

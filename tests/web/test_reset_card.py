@@ -34,7 +34,8 @@ class ResetCardTest(PageCase):
             self.open(after, **how)
             self.shot(name)
         card = self.browser.text('.reset')
-        self.assertRegex(card, r'stopped without a shutdown after [\d: .-]+\. It had been without quorum for [\d.]+ s')
+        self.assertRegex(card, r'stopped without a shutdown after [\d: .-]+, probably up to 3 s later\. '
+                               r'It had been without quorum for [\d.]+ s')
         for words in (f'node2 and {HOSTILE} left', 'quorum lost', 'the token was lost'):
             self.assertIn(words, card)
         self.assertNotIn('fenc', card)

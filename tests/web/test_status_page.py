@@ -96,6 +96,14 @@ class StatusPageTest(PageCase):
         self.assertEqual(self.verdict(), 'QUORATE, UNCONFIRMED')
         self.assertIn('Corosync does not answer', self.browser.text('.verdict'))
         self.shot('corosync-frozen')
+        self.open(exporter, width=320, height=640)
+        self.assertEqual(self.browser.evaluate('''(() => {
+            const word = new Range(), text = document.querySelector('h1').firstChild;
+            word.setStart(text, text.data.indexOf('unconfirmed'));
+            word.setEnd(text, text.length);
+            return word.getClientRects().length;
+        })()'''), 1, 'the word must stand in one line')
+        self.shot('corosync-frozen-phone', whole=False)
         self.lab.thaw(1)
         self.wait_for_page(lambda: self.verdict() == 'QUORATE', 'is green again', case.RETURN_SECONDS)
         self.assert_no_fault()
