@@ -1,6 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // The values that corosync reports, from which events and the state are made. An unknown
 // value is an empty optional, never 0 and never the last known value.
+//
+// A new value gets a field here, which its reader in watch/ fills:
+//
+// - Votes: votequorum_reader.cpp.
+// - Settings: ConfigurationReader::read, which rereads only after a change below its
+//   `tracked_prefixes`. A setting of totem needs a row in config/known_keys.cpp.
+// - LinkStatistics: StatisticsReader::link. The key needs a row in pace.h, and a counter needs a
+//   total in cleared_counters.cpp.
+// - Reachability: cfg_reader.cpp.
+//
+// What corosync announces is an event in events.h, from subscription.cpp. `apply` stores each
+// struct as a whole. A new kind of value also needs a field in ClusterState, and code in `apply`
+// and tests/unit/reference_model.h for when it becomes known and unknown.
 #pragma once
 
 #include <array>

@@ -15,8 +15,11 @@ namespace corosync_exporter::watch {
 
 // Each is null if the loaded library lacks it.
 struct NewerFunctions {
+  // From 3.0. Before, the statistics are in cmap's main map.
   decltype(&cmap_initialize_map) initialize_map = nullptr;
+  // From 3.1. Before, MembershipTracker makes the same events, which takes one more connection.
   decltype(&quorum_model_initialize) model_initialize = nullptr;
+  // From 3.1.1. Before, there are no links.
   decltype(&corosync_cfg_node_status_get) node_status_get = nullptr;
 };
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Two clusters of one job are both called hacluster. tests/incidents has many more faults of such clusters.
+# A twin is a node with the id and the name of a node in the other cluster.
 rule_files:
   - ../../deploy/prometheus/corosync.recording.rules.yml
   - ../../deploy/prometheus/corosync.alerts.rules.yml

@@ -295,7 +295,8 @@ def _report_loss(seconds, alone, watched):
             [f'node {node}', *(f'{low:.1f} to {high:.1f}' for low, high in both)] for node, both in spreads.items()]),
         bench.REST,
         f'The longest request of an exporter took {max(turn.request for turn in watched):.2f} s. '
-        + _availability(alone, watched)])
+        + _availability(alone, watched),
+        'Under packet loss, three corosyncs at realtime priority can fill two cores. A real node runs only one.'])
 
 
 def _report_faults(turns, results):
@@ -315,7 +316,6 @@ def _report_faults(turns, results):
         f"Corosync's CPU seconds a minute, on the node with the largest increase. With only {turns} turns, a part of "
         'that is noise. ' + _availability(all_alone, all_watched),
         bench.table(['', 'without exporters', 'with exporters'], rows),
-        bench.REST,
         bench.table(['', 'connections a minute', 'longest request', 'longest connect'], waits)])
 
 

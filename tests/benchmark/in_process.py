@@ -46,7 +46,6 @@ def growth(quick):
     return '\n\n'.join([
         'Medians on a fake corosync, without gzip. An event lasts from the callback until the new state is published.',
         bench.table(['nodes, links', 'series', 'size of the metrics', 'event', 'scrape'], rows),
-        bench.REST,
         bench.table(['nodes, links', 'p99 of a scrape', 'a second scrape of the same state'], more)])
 
 

@@ -1,5 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Writes docs/alert-matrix.md: the alerts that each fault raises, and their times."""
+"""Writes docs/alert-matrix.md: the alerts that the usual faults raise, and their times.
+
+To measure them again, run this as root. It takes more than an hour.
+
+    tests/run -R cluster_alerts    # installs the packages, and builds the program
+    UPDATE_GOLDEN=1 setarch -R tests/cluster/long_alerts.py
+"""
 
 import datetime
 import os
@@ -11,33 +17,44 @@ FILE = pathlib.Path(__file__).resolve().parents[2] / 'docs' / 'alert-matrix.md'
 _HEAD = '''\
 # Which alerts fire for which fault
 
-The table lists the notifications that each fault causes. The number after an alert is the time from the first step of the fault to the notification, [in seconds](alert-time.md).
-It comes from a single run, so yours may differ by a scrape and an evaluation. The names lack their prefix `Corosync`.
-Other alerts may fire, too, but Alertmanager inhibits them, or they have only the severity `info`.
-The table also leaves out notifications that a fault causes only sometimes, such as CorosyncSyncStuck when two nodes do not hear each other.
+The table lists the notifications that the usual faults cause, without the prefix `Corosync`. Each number is the time from the fault to the notification, [in seconds](alert-time.md).
+Yours may differ by a scrape and an evaluation. Other alerts may fire, too, but Alertmanager inhibits them, or they have only the severity `info`.
 
-The times come from real clusters in network namespaces, with [the rules and routes as shipped](../deploy/prometheus/README.md). Unless a row says
-otherwise, a cluster has three nodes and the default `token`, and Prometheus reaches it over a separate network.
+Unless a row says otherwise, a cluster has three nodes and the default `token`, and Prometheus reaches it over a separate network.
 
 | fault | critical | warning |
 | --- | --- | --- |
 '''
 
 _FOOT = '''
-To measure the times again and rewrite this document, run this as root. It takes more than an hour.
-
-```sh
-tests/run -R cluster_alerts    # installs the packages, and builds the program
-UPDATE_GOLDEN=1 setarch -R tests/cluster/long_alerts.py
-```
-
-Measured on {date} with this command, on {cores} cores.
+Measured on {date} in a single run of `tests/cluster/long_alerts.py`, on {cores} cores, with real clusters and [the rules and routes as shipped](../deploy/prometheus/README.md).
 '''
+
+_USUAL = {
+    'all nodes are cut off from each other',
+    'two of three machines lose power',
+    'one node is cut off',
+    'corosync freezes on one node',
+    'the only link between two nodes is cut (two_node)',
+    'no quorum for about 5 s',
+    'one machine loses power',
+    'one machine is reset and is back 45 s later',
+    'the switch of corosync and of the scrapes fails; all machines are reset after 60 s and are back 90 s later',
+    'one of two links of a node is cut',
+    'corosync is killed on one node',
+    'corosync is restarted on one node',
+    'a client of corosync stops reading while another one sends',
+    'the exporter ends on one node, and is not restarted',
+    'the quorum device of two nodes loses its server',
+    'a fourth node is added',
+    'all machines are rebooted one after the other, for 45 s each and 30 s apart',
+}
 
 
 def page(faults, outcomes):
     """The page with the alerts of the faults, and the times from `outcomes`: {fault's name: Outcome}."""
-    rows = ''.join(_row(fault, outcomes[fault.name].told if fault.name in outcomes else {}) for fault in faults)
+    rows = ''.join(_row(fault, outcomes[fault.name].told if fault.name in outcomes else {})
+                   for fault in faults if fault.name in _USUAL)
     return _HEAD + rows + _FOOT.format(date=datetime.date.today(), cores=os.cpu_count())
 
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Thousands of random sequences of events: compares the core with the slow and simple reference,
-// and checks what must hold for every sequence.
+// Thousands of random sequences of events ("courses"): compares the core with the slow and simple
+// reference, and checks what must hold for every sequence.
 
 #include "random_events.h"
 
