@@ -171,38 +171,36 @@ void page_after_a_merge(benchmark::State& bench) {
   }
 }
 
-void status_as_json(benchmark::State& bench) {
-  const auto snapshot = snapshot_of(bench);
-  const Moment now = current_moment();
-  for (auto _ : bench) {
-    benchmark::DoNotOptimize(status_json(status_of(*snapshot, now), "1", "1"));
-  }
-}
-
-// Three nodes, of which one has left and joined this number of times.
-template <class Render>
-void time_events(benchmark::State& bench, Render render) {
-  Snapshot snapshot = *Program{cluster_of(3, links)}.newest();
+// A node has left and joined until the timeline is full.
+Snapshot with_full_list(const benchmark::State& bench) {
+  Snapshot snapshot = *snapshot_of(bench);
   Timeline timeline = *snapshot.timeline;
-  const Moment now = current_moment();
-  for (int i = 0; i < 2 * bench.range(); ++i) {
+  for (std::size_t i = 0; i < Timeline::most_entries; ++i) {
     const ChangeKind kind = i % 2 == 0 ? ChangeKind::nodes_left : ChangeKind::nodes_joined;
-    timeline.note({{.kind = kind, .nodes = {NodeId{3}}}}, snapshot.state, now.steady,
+    timeline.note({{.kind = kind, .nodes = {NodeId{3}}}}, snapshot.state, current_moment().steady,
                   Timeline::Place::new_entry);
   }
   snapshot.timeline = std::make_shared<const Timeline>(std::move(timeline));
-  std::size_t bytes = 0;
+  return snapshot;
+}
+
+void time_page(benchmark::State& bench, const Snapshot& snapshot) {
+  const Moment now = current_moment();
   for (auto _ : bench) {
-    bytes = render(status_of(snapshot, now)).size();
+    benchmark::DoNotOptimize(status_page(status_of(snapshot, now), {}));
   }
-  bench.counters["bytes"] = static_cast<double>(bytes);
 }
-void events_on_the_page(benchmark::State& bench) {
-  time_events(bench, [](const Status& status) { return status_page(status, {}); });
+void status_as_page(benchmark::State& bench) { time_page(bench, *snapshot_of(bench)); }
+void full_list_as_page(benchmark::State& bench) { time_page(bench, with_full_list(bench)); }
+
+void time_json(benchmark::State& bench, const Snapshot& snapshot) {
+  const Moment now = current_moment();
+  for (auto _ : bench) {
+    benchmark::DoNotOptimize(status_json(status_of(snapshot, now), "1", "1"));
+  }
 }
-void events_as_json(benchmark::State& bench) {
-  time_events(bench, [](const Status& status) { return status_json(status, "1", "1"); });
-}
+void status_as_json(benchmark::State& bench) { time_json(bench, *snapshot_of(bench)); }
+void full_list_as_json(benchmark::State& bench) { time_json(bench, with_full_list(bench)); }
 
 // A part of the status.
 void notes_of_members(benchmark::State& bench) {
@@ -269,9 +267,10 @@ BY_NODES(families);
 BY_NODES(page_of_new_state);
 BY_NODES(page_of_same_state);
 BY_NODES(page_after_a_merge);
+BY_NODES(status_as_page);
+BY_NODES(full_list_as_page);
 BY_NODES(status_as_json);
-BENCHMARK(events_on_the_page)->Arg(0)->Arg(Timeline::most_entries / 2);
-BENCHMARK(events_as_json)->Arg(0)->Arg(Timeline::most_entries / 2);
+BY_NODES(full_list_as_json);
 BY_NODES(notes_of_members);
 BY_NODES(checks_without_edit);
 BY_NODES(checks_of_an_edit);
