@@ -75,10 +75,9 @@ struct Since {
 class Timeline {
  public:
   static constexpr std::size_t most_entries = 256;
-  static constexpr std::size_t most_subjects = 16;              // nodes or links of a change
-  static constexpr std::size_t most_subjects_in_all = 1024;     // beyond, the oldest entries go
-  static constexpr std::size_t most_name_bytes = 96;            // what is longer is cut
-  static constexpr Duration longest = std::chrono::years{200};  // of `lasted`
+  static constexpr std::size_t most_subjects = 16;           // nodes or links of a change
+  static constexpr std::size_t most_subjects_in_all = 1024;  // beyond, the oldest entries go
+  static constexpr std::size_t most_name_bytes = 96;         // what is longer is cut
 
   explicit Timeline(SteadyTime begun) : begun_{begun}, unknown_since_{begun} {}
 

@@ -71,7 +71,7 @@ class Fields {
     }
     require(field->is_number());
     const std::chrono::duration<double> duration{field->get<double>()};
-    require(duration.count() >= 0 && duration < Timeline::longest);
+    require(duration.count() >= 0 && duration < too_long);
     return std::chrono::round<std::chrono::microseconds>(duration);
   }
 

@@ -5,6 +5,7 @@
 // change needs a new version, and decode must go on reading this one (tests/record/version-1).
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -15,6 +16,8 @@
 namespace corosync_exporter::record {
 
 inline constexpr std::uint64_t format_version = 1;
+// A line with a duration from this on is damaged.
+inline constexpr Duration too_long = std::chrono::years{200};
 
 // Each line begins with this, and it occurs nowhere else, because texts have their quotes escaped.
 inline constexpr std::string_view line_beginning = R"({"v":)";

@@ -85,7 +85,7 @@ TEST(BootClockTest, TheStepsOfADamagedRecordDoNotOverflow) {
   Script script;
   script.start().tell(ChangeKind::reloaded);
   for (int i = 0; i < 4; ++i) {
-    script.tell({.kind = ChangeKind::clock_put_back, .lasted = Timeline::longest - 1s});
+    script.tell({.kind = ChangeKind::clock_put_back, .lasted = too_long - 1s});
   }
   expect_reload_at(script, SystemTime{});
 }

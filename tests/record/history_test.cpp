@@ -132,7 +132,7 @@ TEST(HistoryTest, NodesGetTheirNamesFromLaterEntries) {
 
 TEST(HistoryTest, ASilenceOfADamagedRecordDoesNotOverflow) {
   Script script;
-  script.tell({.kind = ChangeKind::fell_silent, .lasted = Timeline::longest - 1s});
+  script.tell({.kind = ChangeKind::fell_silent, .lasted = too_long - 1s});
   EXPECT_THAT(report_of(found_in_text(text_of(script.entries())).entries),
               ::testing::HasSubstr("1970-01-01T00:00:00.000Z - last answer"));
 }
