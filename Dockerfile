@@ -1,10 +1,14 @@
 # The exporter for a host that runs corosync. docs/container.md says how to build and run it.
 ARG BASE=docker.io/library/debian:bookworm-slim
+ARG MICROMAMBA=docker.io/mambaorg/micromamba:2
+
+FROM ${MICROMAMBA} AS micromamba
 
 FROM ${BASE} AS build
 WORKDIR /src
-COPY deploy/packages deploy/civetweb deploy/
-RUN deploy/packages build && deploy/civetweb
+COPY --from=micromamba /bin/micromamba /usr/local/bin/
+COPY deploy/packages deploy/civetweb deploy/toolchain deploy/
+RUN deploy/packages build certificates && deploy/civetweb && deploy/toolchain g++ cmake
 COPY CMakeLists.txt CMakePresets.json ./
 COPY deploy/package deploy/package
 COPY docs/runbook.md docs/checks.md docs/
@@ -12,7 +16,8 @@ COPY exporter exporter
 # Without .git, the build cannot tell a release from another commit.
 ARG VERSION
 ARG REVISION=unknown
-RUN cmake --preset release -DCOROSYNC_EXPORTER_VERSION="${VERSION:-unknown}" \
+RUN PATH=$(deploy/toolchain g++ cmake) \
+    && cmake --preset release -DCOROSYNC_EXPORTER_VERSION="${VERSION:-unknown}" \
        -DCOROSYNC_EXPORTER_REVISION="$REVISION" \
     && cmake --build --preset release --target corosync-exporter \
     && strip build/release/exporter/corosync-exporter

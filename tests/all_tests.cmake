@@ -127,12 +127,12 @@ set_tests_properties(portable_amd64 portable_arm64 portable_packages PROPERTIES
 set_tests_properties(release PROPERTIES TIMEOUT 5400) # builds the program six times
 
 # Other builds of the sources.
-foreach(script IN ITEMS coverage compilers cross tidy)
+foreach(script IN ITEMS coverage cross tidy)
   add_test(NAME ${script} COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/${script})
 endforeach()
 add_test(NAME versions_build COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/versions --build-only)
 # Compilers are faster if malloc uses huge pages.
-set_tests_properties(coverage compilers cross versions_build tidy PROPERTIES RESOURCE_LOCK compiler
+set_tests_properties(coverage cross versions_build tidy PROPERTIES RESOURCE_LOCK compiler
   LABELS long ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.hugetlb=1 SKIP_RETURN_CODE ${skipped} TIMEOUT 7200)
 
 add_test(NAME versions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/versions)

@@ -138,6 +138,9 @@ endif()
 set(data ${CMAKE_INSTALL_DATADIR}/${package})
 set(units lib/systemd/system) # not in LIBDIR: systemd looks only here
 
+configure_file(${CMAKE_CURRENT_LIST_DIR}/program.cmake.in ${generated}/program.cmake.in @ONLY)
+file(GENERATE OUTPUT ${generated}/program-$<CONFIG>.cmake INPUT ${generated}/program.cmake.in)
+install(SCRIPT ${generated}/program-$<CONFIG>.cmake) # the first step, because it may refuse
 install(TARGETS corosync-exporter DESTINATION ${CMAKE_INSTALL_BINDIR})
 install(FILES deploy/systemd/${package}-order.target DESTINATION ${units})
 install(FILES deploy/systemd/${package}.sysusers DESTINATION lib/sysusers.d RENAME ${package}.conf)
@@ -205,7 +208,8 @@ set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA postinst prerm postrm conffiles)
 list(TRANSFORM CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA PREPEND ${CMAKE_CURRENT_LIST_DIR}/)
 
 set(CPACK_RPM_FILE_NAME RPM-DEFAULT)
-set(CPACK_RPM_PACKAGE_LICENSE "Apache-2.0 AND MIT AND Zlib AND BSD-3-Clause AND BSL-1.0")
+set(CPACK_RPM_PACKAGE_LICENSE
+  "Apache-2.0 AND MIT AND Zlib AND BSD-3-Clause AND BSL-1.0 AND GPL-3.0-or-later WITH GCC-exception-3.1")
 set(CPACK_RPM_PACKAGE_GROUP Unspecified)
 set(CPACK_RPM_PACKAGE_VENDOR "The corosync-exporter authors")
 set(CPACK_RPM_SPEC_MORE_DEFINE "Packager: ${rpm_contact}") # CPack has no variable for it

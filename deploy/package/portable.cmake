@@ -4,7 +4,6 @@
 install(FILES LICENSE DESTINATION ${doc}) # only Debian has it in /usr/share/common-licenses
 
 set(CPACK_RPM_PACKAGE_ARCHITECTURE ${CMAKE_SYSTEM_PROCESSOR})
-string(APPEND CPACK_RPM_PACKAGE_LICENSE " AND GPL-3.0-or-later WITH GCC-exception-3.1")
 # rpm cannot see the libraries that the program loads by itself. They are named by their files, because each
 # distribution has other names for their packages. libcfg and libqb have other numbers on some.
 foreach(library IN ITEMS libquorum.so.5 libvotequorum.so.8 libcmap.so.4)

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <variant>
 #include <vector>
 
 #include "model/foretell.h"
@@ -153,9 +152,8 @@ bool reload_costs_quorum(const Facts& facts, const QuorumSection& changed) {
 }
 
 std::optional<Members> quorate_members(const Facts& facts) {
-  const auto found = partition_of(facts.view);
-  const auto* const partition = std::get_if<model::Partition>(&found);
-  if (partition == nullptr || !partition->rules || facts.configured == nullptr) {
+  const auto partition = partition_of(facts.view);
+  if (!partition || !partition->rules || facts.configured == nullptr) {
     return std::nullopt;
   }
   const auto& device = partition->device;
@@ -205,7 +203,7 @@ bool regain_quorum(const Facts& facts, const Members& members, const QuorumSecti
   const Staying known = in_both(loaded, file);
   const auto is_there = [&](std::size_t position) {
     const auto id = id_at(file, position);
-    return !id || members.votes.contains(*id) || std::ranges::count(loaded.ids, id) == 0;
+    return !id || members.votes.contains(*id) || !std::ranges::contains(loaded.ids, id);
   };
   return refusal_at_start(file) ||
          gain_quorum_at_start(

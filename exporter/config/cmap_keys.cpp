@@ -76,8 +76,7 @@ std::vector<std::string> all_addresses(std::string_view member_ip) {
 }
 
 bool is_host_name(std::string_view text) {
-  return text.find(':') == std::string_view::npos &&
-         text.find_first_not_of("0123456789.") != std::string_view::npos;
+  return !text.contains(':') && text.find_first_not_of("0123456789.") != std::string_view::npos;
 }
 
 model::TieBreaker parse_tie_breaker(std::string_view text) {

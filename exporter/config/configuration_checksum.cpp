@@ -75,10 +75,10 @@ bool is_superseded(std::string_view key, const Values& values) {
 
 bool is_compared(std::string_view key) {
   if (const auto node = parse_nodelist_key(key)) {
-    return std::ranges::count(compared_node_fields, node->field) > 0;
+    return std::ranges::contains(compared_node_fields, node->field);
   }
-  return std::ranges::count(compared_quorum_keys, key) > 0 ||
-         (is_known_in_totem(key) && std::ranges::count(not_compared, key) == 0 &&
+  return std::ranges::contains(compared_quorum_keys, key) ||
+         (is_known_in_totem(key) && !std::ranges::contains(not_compared, key) &&
           !key.ends_with(".bindnetaddr"));
 }
 

@@ -41,7 +41,7 @@ std::optional<std::string> address_of(const File& file, const std::string& host)
   for (const char family :
        value_of(file.parsed.keys, "totem.ip_version", file.dialect).value_or("")) {
     for (const std::string& address : found->second) {
-      if (family == (address.find(':') == std::string::npos ? '4' : '6')) {
+      if (family == (address.contains(':') ? '6' : '4')) {
         return address.substr(0, address.find('%'));
       }
     }

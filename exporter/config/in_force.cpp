@@ -40,7 +40,7 @@ constexpr string_view copy_prefix = "runtime.config.";
 // Whether it is the key of one of these settings, and not of its copy.
 template <class Names>
 bool has_name(string_view key, const Names& names) {
-  return !key.starts_with(copy_prefix) && std::ranges::find(names, name_in(key)) != names.end();
+  return !key.starts_with(copy_prefix) && std::ranges::contains(names, name_in(key));
 }
 
 // Before 3.1, corosync treats the settings of encryption like those of refused_by_reloads.

@@ -130,13 +130,13 @@ const std::vector<std::string>& totem_keys() {
 
 bool is_known(std::string_view key) {
   if (const auto node = parse_nodelist_key(key)) {
-    return std::ranges::count(compared_node_fields, node->field) > 0;
+    return std::ranges::contains(compared_node_fields, node->field);
   }
   if (key.starts_with("totem.")) {  // corosync writes their copies itself
     return is_known_in_totem(key);
   }
-  return std::ranges::count(compared_quorum_keys, key) > 0 ||
-         std::ranges::count(other_known_keys, key) > 0 || is_command(key);
+  return std::ranges::contains(compared_quorum_keys, key) ||
+         std::ranges::contains(other_known_keys, key) || is_command(key);
 }
 
 bool is_command(std::string_view key) { return key.starts_with("quorum.device.heuristics.exec_"); }

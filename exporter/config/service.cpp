@@ -71,9 +71,7 @@ std::optional<std::string> file_of_service(std::string_view text, Dialect dialec
   Words command = last_value_of(text, "ExecStart");
   for (const std::string& word : command.empty() ? Words{"$COROSYNC_OPTIONS"} : command) {
     std::string name = word;
-    std::erase_if(name, [](char character) {
-      return std::string_view{"${}"}.find(character) != std::string_view::npos;
-    });
+    std::erase_if(name, [](char character) { return std::string_view{"${}"}.contains(character); });
     std::ranges::copy(word.starts_with('$') ? last_value_of(text, name) : Words{word},
                       std::back_inserter(arguments));
   }

@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <string_view>
 #include <utility>
-#include <variant>
 
 #include "checks/review.h"
 #include "exposition/alert_facts.h"
@@ -197,9 +196,8 @@ void add_outlook(const FamilySink& sink, const View& view) {
   if (const auto risk = risk_of(view)) {
     add(sink, "corosync_quorum_at_risk", risk->kind != Risk::Kind::none ? 1 : 0);
   }
-  const auto found = partition_of(view);
-  const auto* const partition = std::get_if<Partition>(&found);
-  if (partition == nullptr) {
+  const auto partition = partition_of(view);
+  if (!partition) {
     return;
   }
   add_per_node(sink, view.state(), "corosync_quorate_without_node",

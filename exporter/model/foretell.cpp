@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <string_view>
 #include <utility>
-#include <variant>
 
 #include "base/parse_number.h"
 #include "model/node_list.h"
@@ -37,7 +36,7 @@ class Remaining {
       : members_{members}, stopping_{stopping} {}
 
   [[nodiscard]] bool contains(NodeId id) const {
-    return members_.contains(id) && std::ranges::find(stopping_, id) == stopping_.end();
+    return members_.contains(id) && !std::ranges::contains(stopping_, id);
   }
   [[nodiscard]] std::uint64_t count() const { return members_.size() - stopping_.size(); }
   [[nodiscard]] std::uint32_t votes() const {
@@ -57,9 +56,9 @@ class Remaining {
 bool breaks_tie(const TieBreaker& breaker, const Members& before, const Remaining& rest) {
   switch (breaker.kind) {
     case TieBreaker::Kind::lowest:
-      return rest.contains(std::min_element(before.begin(), before.end(), by_id)->first);
+      return rest.contains(std::ranges::min_element(before, by_id)->first);
     case TieBreaker::Kind::highest:
-      return rest.contains(std::max_element(before.begin(), before.end(), by_id)->first);
+      return rest.contains(std::ranges::max_element(before, by_id)->first);
     case TieBreaker::Kind::list:
     case TieBreaker::Kind::unknown:  // see decide()
       break;
@@ -154,7 +153,7 @@ Decision with_device_vote(const Partition& partition, const Demand& demand,
   if (!device.rules) {
     return {Outlook::unknown, Cause::not_read};
   }
-  if (std::ranges::find(stopping, device.rules->qnetd_node) != stopping.end()) {
+  if (std::ranges::contains(stopping, device.rules->qnetd_node)) {
     return {Outlook::lost, Cause::qnetd_stops};
   }
   if (voting < rest.count()) {
@@ -322,7 +321,7 @@ Concerns with_those_about(Concerns concerns, const View& view, const std::vector
                           const Machine& machine) {
   const RunningConfiguration* const running = view.running_configuration();
   const auto self = view.local_node();
-  if (self && std::ranges::count(stopping, *self) != 0) {
+  if (self && std::ranges::contains(stopping, *self)) {
     concerns.next_start =
         view.next_start() != nullptr ? view.state().present->next_start : std::nullopt;
     concerns.mistaken_for = mistaken_for(view, machine.host_names);
@@ -348,8 +347,7 @@ Concerns with_those_about(Concerns concerns, const View& view, const std::vector
   concerns.are_links_unknown = running != nullptr && running->links > 1U &&
                                view.reachability().empty() && view.redundant_rings().empty();
   for (const auto& [id, links] : view.reachability()) {
-    if (view.last_link_to(id) && view.member(id) == true &&
-        std::ranges::find(stopping, id) == stopping.end()) {
+    if (view.last_link_to(id) && view.member(id) == true && !std::ranges::contains(stopping, id)) {
       concerns.on_last_link.push_back(label_of(view, id));
     }
   }
@@ -373,7 +371,7 @@ std::optional<std::vector<NodeId>> members_named(const View& view,
       throw NoSuchMember{name};
     }
     for (const NodeId id : found) {
-      if (std::ranges::find(ids, id) == ids.end()) {
+      if (!std::ranges::contains(ids, id)) {
         ids.push_back(id);
       }
     }
@@ -396,23 +394,23 @@ Foretold foretell(const Partition& partition, const std::vector<NodeId>& stoppin
   return foretold;
 }
 
-std::variant<Partition, Cause> partition_of(const View& view) {
+std::expected<Partition, Cause> partition_of(const View& view) {
   if (!view.is_up()) {
-    return Cause::not_connected;
+    return std::unexpected{Cause::not_connected};
   }
   if (view.quorate() != true) {
-    return Cause::no_quorum;
+    return std::unexpected{Cause::no_quorum};
   }
   if (view.is_unsettled()) {
-    return Cause::forming;
+    return std::unexpected{Cause::forming};
   }
   const Votes* const votes = view.votes();
   if (!view.state().info) {
-    return Cause::not_read;  // the node list, which may lack a member
+    return std::unexpected{Cause::not_read};  // the node list, which may lack a member
   }
   // After a restart of corosync with another node id, the old one remains until cfg is read again.
   if (votes == nullptr || !view.local_node() || view.member(*view.local_node()) != true) {
-    return Cause::not_read;
+    return std::unexpected{Cause::not_read};
   }
   Partition partition{
       .expected = votes->expected,
@@ -430,7 +428,7 @@ std::variant<Partition, Cause> partition_of(const View& view) {
   for (const NodeId id : view.membership()->members) {
     const auto voter = votes->nodes.find(id);
     if (voter == votes->nodes.end()) {
-      return Cause::not_read;
+      return std::unexpected{Cause::not_read};
     }
     partition.members[id] = voter->second.votes;
     if (const auto unlisted = view.unlisted(id); !unlisted.has_value()) {
@@ -447,7 +445,8 @@ std::variant<Partition, Cause> partition_of(const View& view) {
     }
   }
   if (sum(partition.members) + device.cast != votes->present) {
-    return Cause::not_read;  // the votes are from before the last change of the membership
+    return std::unexpected{
+        Cause::not_read};  // the votes are from before the last change of the membership
   }
   if (!device.voting_on.empty()) {
     device.rules = device_rules(view);
@@ -459,13 +458,13 @@ std::variant<Partition, Cause> partition_of(const View& view) {
 Foretold foretell(const View& view, const std::vector<std::string>& names, Stop how) {
   const auto stopping = members_named(view, names);
   const auto partition = partition_of(view);
-  if (const auto* const why_not = std::get_if<Cause>(&partition)) {
-    return {.outlook = Outlook::unknown, .cause = *why_not};
+  if (!partition) {
+    return {.outlook = Outlook::unknown, .cause = partition.error()};
   }
   if (!stopping) {
     return {.outlook = Outlook::unknown, .cause = Cause::not_read};
   }
-  return foretell(std::get<Partition>(partition), *stopping, how);
+  return foretell(*partition, *stopping, how);
 }
 
 Concerns concerns_about(const View& view, const std::vector<std::string>& names, SteadyTime now,

@@ -12,11 +12,11 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <map>
 #include <optional>
 #include <stdexcept>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "model/device_vote.h"
@@ -108,7 +108,7 @@ class NoSuchMember : public std::runtime_error {
 };
 
 // The partition of this node, or the reason why no answer is possible now.
-[[nodiscard]] std::variant<Partition, Cause> partition_of(const View& view);
+[[nodiscard]] std::expected<Partition, Cause> partition_of(const View& view);
 
 // The members with these names, or ids in decimal. A name stands for all members that have it. No
 // names stand for this node. Throws NoSuchMember if there is no such member, but the result is

@@ -40,7 +40,7 @@ const ListedNode* entry_for(const std::vector<ListedNode>& nodes, std::string_vi
     if (cuts_domains) {
       break;
     }
-    cuts_domains = host.find('.') == std::string_view::npos;
+    cuts_domains = !host.contains('.');
     host = host.substr(0, host.rfind('.'));
   }
   return nullptr;
@@ -52,7 +52,7 @@ std::optional<NodeId> id_of_entry(const View& view, const ListedNode& entry) {
     return entry.id;
   }
   for (const auto& [id, node] : view.state().nodes) {
-    if (std::ranges::count(node.addresses, entry.links.front().configured) > 0) {
+    if (std::ranges::contains(node.addresses, entry.links.front().configured)) {
       return id;
     }
   }
@@ -107,7 +107,7 @@ std::optional<ListedTwice> shared_in_knet(const View& view) {
 }
 
 bool is_loopback(std::string_view host) {
-  if (host.find(':') != std::string_view::npos) {
+  if (host.contains(':')) {
     return is_same_host(host, "::1");
   }
   return host.starts_with("127.") && host.find_first_not_of("0123456789.") == std::string::npos;

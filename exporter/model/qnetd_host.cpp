@@ -63,8 +63,7 @@ std::string plain_name(std::string_view text) {
 }
 
 bool is_short_for(const std::string& name, const std::string& full) {
-  return !name.empty() && name.find('.') == std::string::npos && !is_ipv4(full) &&
-         full.starts_with(name + ".");
+  return !name.empty() && !name.contains('.') && !is_ipv4(full) && full.starts_with(name + ".");
 }
 
 }  // namespace

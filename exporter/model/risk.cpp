@@ -3,15 +3,13 @@
 
 #include <algorithm>
 #include <utility>
-#include <variant>
 
 namespace corosync_exporter::model {
 namespace {
 
 std::vector<NodeId> needed_members(const View& view) {
   std::vector<NodeId> needed;
-  const auto found = partition_of(view);
-  if (const auto* const partition = std::get_if<Partition>(&found)) {
+  if (const auto partition = partition_of(view)) {
     for (const auto& [id, votes] : partition->members) {
       if (is_needed(*partition, id) == true) {
         needed.push_back(id);

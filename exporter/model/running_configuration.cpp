@@ -28,7 +28,7 @@ std::vector<std::size_t> tie_breakers_among(const std::vector<ListedNode>& nodes
   std::vector<std::size_t> positions;
   const auto add = [&](auto node) {
     const auto position = static_cast<std::size_t>(node - nodes.begin());
-    if (node != nodes.end() && node->id && std::ranges::count(positions, position) == 0) {
+    if (node != nodes.end() && node->id && !std::ranges::contains(positions, position)) {
       positions.push_back(position);
     }
   };

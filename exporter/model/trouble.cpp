@@ -34,7 +34,7 @@ template <class Subject>
 void remove_subjects(std::vector<Subject>& subjects, std::vector<std::string>& names,
                      const std::vector<Subject>& gone) {
   for (std::size_t i = subjects.size(); i-- > 0;) {
-    if (std::ranges::find(gone, subjects[i]) != gone.end()) {
+    if (std::ranges::contains(gone, subjects[i])) {
       subjects.erase(subjects.begin() + static_cast<std::ptrdiff_t>(i));
       names.erase(names.begin() + static_cast<std::ptrdiff_t>(i));
     }

@@ -23,7 +23,7 @@ std::optional<bool> View::member(NodeId id) const {
     return std::nullopt;
   }
   const auto& members = state_.present->membership->members;
-  return std::ranges::find(members, id) != members.end();
+  return std::ranges::contains(members, id);
 }
 
 std::optional<Duration> View::unsettled_for(SteadyTime now) const {

@@ -111,7 +111,7 @@ std::string parse_telemetry_path(const std::string& text) {
   if (text.find_first_not_of(allowed) != std::string::npos) {
     refuse(text, "is not a valid path: use only letters, digits and -._~/");
   }
-  if (std::ranges::find(taken_paths, text) != taken_paths.end()) {
+  if (std::ranges::contains(taken_paths, text)) {
     refuse(text, "is already used for another page");
   }
   return text;
@@ -163,8 +163,7 @@ void check_agreement(const Options& options) {
     throw UsageError("only one of --once, --may-stop, --healthy and --report may be given");
   }
   if (options.healthy &&
-      std::ranges::find(options.listen_addresses, 0, &web::ListenAddress::port) !=
-          options.listen_addresses.end()) {
+      std::ranges::contains(options.listen_addresses, 0, &web::ListenAddress::port)) {
     throw UsageError("--healthy: cannot know which port the exporter took for port 0");
   }
 }

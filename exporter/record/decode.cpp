@@ -282,7 +282,7 @@ RecordEntry read_entry(const Fields& line) {
 
 std::variant<RecordEntry, Damaged, LaterVersion> decode(std::string_view line) {
   // The parser would take a zero for the end of its input.
-  if (line.find('\0') != std::string_view::npos) {
+  if (line.contains('\0')) {
     return Damaged{};
   }
   const auto json = nlohmann::json::parse(line, nullptr, /*allow_exceptions=*/false);

@@ -63,7 +63,7 @@ bool is_of_the_disk(const std::exception& error) {
   // ext4 and XFS report a damaged file system with the last two.
   constexpr std::array codes{EROFS, ENOSPC, EDQUOT, EIO, EUCLEAN, EBADMSG};
   const auto* const failure = dynamic_cast<const std::system_error*>(&error);
-  return failure != nullptr && std::ranges::count(codes, failure->code().value()) != 0;
+  return failure != nullptr && std::ranges::contains(codes, failure->code().value());
 }
 
 std::vector<Segment> segments_in(const std::filesystem::path& directory) {

@@ -19,7 +19,7 @@ Json sorted_ids(std::vector<model::NodeId> ids) {
 // Where the node's exporter may listen: the addresses of its links, and then its name.
 std::vector<std::string> hosts_of(const model::Node& node, model::NodeId id) {
   std::vector<std::string> hosts = node.addresses;
-  if (node.name && node.name != to_string(id) && std::ranges::count(hosts, *node.name) == 0) {
+  if (node.name && node.name != to_string(id) && !std::ranges::contains(hosts, *node.name)) {
     hosts.push_back(*node.name);
   }
   return hosts;

@@ -5,7 +5,6 @@
 #include <array>
 #include <map>
 #include <utility>
-#include <variant>
 
 #include "model/device_vote.h"
 #include "model/forced_quorum.h"
@@ -69,12 +68,11 @@ std::vector<NodeView> nodes_of(const View& view, const Timeline& timeline, Stead
     return at >= timeline.membership_exact_from() ? at : std::nullopt;
   };
   auto concerns = concerns_about_each(view, now, machine);
-  const auto found = partition_of(view);
-  const auto* const partition = std::get_if<Partition>(&found);
+  const auto partition = partition_of(view);
   std::vector<NodeView> views;
   for (const auto& [id, node] : view.state().nodes) {
     const Qdevice* const device = view.qdevice_of(id);
-    const bool is_foretold = partition != nullptr && partition->members.contains(id);
+    const bool is_foretold = partition && partition->members.contains(id);
     views.push_back({.id = id,
                      .name = node.name.value_or(to_string(id)),
                      .local = id == view.state().local_node,

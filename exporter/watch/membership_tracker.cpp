@@ -11,7 +11,7 @@ using namespace model;
 namespace {
 
 bool has_member(const NodeListNotified& list, NodeId node) {
-  return std::ranges::find(list.members, node) != list.members.end();
+  return std::ranges::contains(list.members, node);
 }
 
 }  // namespace

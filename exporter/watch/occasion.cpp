@@ -21,12 +21,12 @@ bool explains_a_departure(ChangeKind kind) {
 }
 
 bool tells(const std::vector<Change>& changes, ChangeKind kind) {
-  return std::ranges::find(changes, kind, &Change::kind) != changes.end();
+  return std::ranges::contains(changes, kind, &Change::kind);
 }
 
 bool tells(const std::vector<Change>& changes, ChangeKind kind, NodeId id) {
   const auto change = std::ranges::find(changes, kind, &Change::kind);
-  return change != changes.end() && std::ranges::find(change->nodes, id) != change->nodes.end();
+  return change != changes.end() && std::ranges::contains(change->nodes, id);
 }
 
 // Links that went down with the nodes that left, or came up with those that joined.

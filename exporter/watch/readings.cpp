@@ -299,7 +299,7 @@ Shared<NextStart> Readings::with_located_device(Shared<NextStart> next) {
     return next;
   }
   const bool is_new =
-      std::ranges::count(next->changes, "quorum.device.net.host", &SettingChange::key) > 0;
+      std::ranges::contains(next->changes, "quorum.device.net.host", &SettingChange::key);
   NextStart located = *next;
   (is_new ? next_device_ : device_).locate(*located.device, current_moment().steady);
   if (is_new && located.device->is_lookup_pending) {

@@ -61,7 +61,7 @@ std::optional<Credentials> credentials_of(std::string_view authorization) {
       decode_base64(encoded == std::string_view::npos ? "" : authorization.substr(encoded));
   const auto colon = decoded ? decoded->find(':') : std::string::npos;
   // bcrypt would ignore everything after a NUL.
-  if (colon == std::string::npos || decoded->find('\0') != std::string::npos) {
+  if (colon == std::string::npos || decoded->contains('\0')) {
     return std::nullopt;
   }
   return Credentials{.name = decoded->substr(0, colon), .password = decoded->substr(colon + 1)};

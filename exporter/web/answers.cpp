@@ -28,8 +28,7 @@ std::string status_text(int status) {
 }  // namespace
 
 bool has_header(const Response& response, std::string_view name) {
-  return std::ranges::find(response.headers, name, &std::pair<std::string, std::string>::first) !=
-         response.headers.end();
+  return std::ranges::contains(response.headers, name, &std::pair<std::string, std::string>::first);
 }
 
 Response error_response(int status) {

@@ -279,10 +279,8 @@ void Connections::step_aside(int descriptor) {
   const auto is_behind = [network = self->network, turn = self->turn](const Connection& known) {
     return known.network == network && known.turn > turn;
   };
-  // Not std::ranges::stable_partition: clang 14 cannot compile libstdc++'s.
-  std::stable_partition(open_.begin(), open_.end(), [&](const Connection& known) {
-    return known.is_served || !is_behind(known);
-  });
+  std::ranges::stable_partition(
+      open_, [&](const Connection& known) { return known.is_served || !is_behind(known); });
   for (Connection& known : open_) {
     if (is_behind(known)) {
       --known.place;

@@ -79,8 +79,7 @@ int Gate::poll(pollfd* descriptors, nfds_t count, int timeout) noexcept {
   const std::optional<Wait> wait = connections_.begin_wait(client);
   if (!wait) {
     // With the system's civetweb, everything on these threads polls through here, the log included.
-    const bool is_listener =
-        count > 0 && std::ranges::find(listeners_, descriptors->fd) != listeners_.end();
+    const bool is_listener = count > 0 && std::ranges::contains(listeners_, descriptors->fd);
     return is_listener ? wait_for_clients({descriptors, count}, timeout)
                        : ::poll(descriptors, count, timeout);
   }

@@ -74,7 +74,7 @@ ListenAddress parse_listen_address(std::string_view text) {
 }
 
 std::string to_string(const ListenAddress& address) {
-  const bool is_ipv6 = address.host.find(':') != std::string::npos;
+  const bool is_ipv6 = address.host.contains(':');
   const std::string host = is_ipv6 ? "[" + address.host + "]" : address.host;
   return host + ":" + std::to_string(address.port);
 }

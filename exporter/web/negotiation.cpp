@@ -64,7 +64,7 @@ bool lists(std::string_view if_none_match, std::string_view entity_tag) {
   // Compares only the quoted parts, as for weak tags. They cannot contain quotes themselves.
   const std::string_view quoted =
       entity_tag.substr(std::min(entity_tag.find('"'), entity_tag.size()));
-  return trimmed(if_none_match) == "*" || if_none_match.find(quoted) != std::string_view::npos;
+  return trimmed(if_none_match) == "*" || if_none_match.contains(quoted);
 }
 
 Response as_wanted(Response response, std::string_view accept_encoding,

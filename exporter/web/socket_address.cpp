@@ -91,8 +91,8 @@ std::string numeric(const SocketAddress& address) {
 bool is_loopback_by_surprise(const SocketAddress& address) {
   const std::string& asked = address.asked.host;
   const std::string host = numeric_host(address);
-  return (host.starts_with("127.") || host == "::1") && asked != host &&
-         asked.find(':') == std::string::npos && strcasestr(asked.c_str(), "localhost") == nullptr;
+  return (host.starts_with("127.") || host == "::1") && asked != host && !asked.contains(':') &&
+         strcasestr(asked.c_str(), "localhost") == nullptr;
 }
 
 std::string peer_of(int descriptor) {

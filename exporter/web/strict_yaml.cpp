@@ -116,7 +116,7 @@ class Parser {
 
 bool is_null(std::string_view plain) {
   constexpr std::array<std::string_view, 5> spellings{"", "~", "null", "Null", "NULL"};
-  return std::ranges::find(spellings, plain) != spellings.end();
+  return std::ranges::contains(spellings, plain);
 }
 
 // NOLINTBEGIN(cppcoreguidelines-pro-type-union-access): the event's type says which one it is

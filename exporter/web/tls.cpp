@@ -326,7 +326,7 @@ void set_groups(SSL_CTX* context, const TlsSettings& settings) {
     if (found == known.end()) {
       refuse_entry("curve_preferences", settings.curve_preferences, name);
     }
-    if (groups.find(found->second) == std::string::npos) {  // OpenSSL 3.0 accepts no duplicates
+    if (!groups.contains(found->second)) {  // OpenSSL 3.0 accepts no duplicates
       groups += (groups.empty() ? "" : ":") + std::string(found->second);
     }
   }
@@ -376,7 +376,7 @@ bool is_allowed(const X509* certificate, const std::vector<std::string>& allowed
     } else if (kind == GEN_IPADD) {
       name = address_of(static_cast<const ASN1_OCTET_STRING*>(value));
     }
-    if (!name.empty() && std::ranges::find(allowed, name) != allowed.end()) {
+    if (!name.empty() && std::ranges::contains(allowed, name)) {
       return true;
     }
   }

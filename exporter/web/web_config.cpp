@@ -80,7 +80,7 @@ Value choice_of(const Field& field, const std::array<Named<Value>, count>& choic
 // Accepts the words of YAML 1.1, as the toolkit does. In quotes they are strings, not booleans.
 bool bool_of(const Field& field) {
   const auto is = [&](std::initializer_list<std::string_view> words) {
-    return std::ranges::find(words, field.node.text) != words.end();
+    return std::ranges::contains(words, field.node.text);
   };
   if (field.node.kind == Kind::plain) {
     if (is({"true", "True", "TRUE", "yes", "Yes", "YES", "y", "Y", "on", "On", "ON"})) {
@@ -261,7 +261,7 @@ class Reader {
 
   [[nodiscard]] std::string path_of(const Field& field) const {
     const std::string path = text_of(field);
-    if (path.find("-----BEGIN") != std::string::npos) {
+    if (path.contains("-----BEGIN")) {
       field.refuse("must be a path; for the text itself, remove _file from this name");
     }
     return path.empty() ? path : (directory_ / path).string();
@@ -377,7 +377,7 @@ class Reader {
         continue;
       }
       const auto& values = known.values;
-      if (!values[0].empty() && std::ranges::find(values, value) == values.end()) {
+      if (!values[0].empty() && !std::ranges::contains(values, value)) {
         field.refuse("must be " + std::string{values[0]} +
                      (values[1].empty() ? "" : " or " + std::string{values[1]}));
       }
@@ -392,7 +392,7 @@ class Reader {
     }
     for (const YamlNode& node : section.node.children) {
       const Field field{.node = node, .path = section.path};
-      if (node.key.find(':') != std::string::npos) {
+      if (node.key.contains(':')) {
         field.refuse("a name cannot have a colon; put a space between the colon and the hash");
       }
       const std::string hash = text_of(field);

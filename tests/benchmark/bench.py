@@ -34,11 +34,10 @@ class Failed(Exception):
 
 
 def build():
-    for step in (['--preset', 'bench'], ['--build', '--preset', 'bench']):
-        done = subprocess.run(['cmake', *step], cwd=ROOT, stdout=subprocess.PIPE,
-                              stderr=subprocess.STDOUT, text=True)
-        if done.returncode != 0:
-            sys.exit(f'the build failed:\n{done.stdout}')
+    done = subprocess.run(['deploy/compile', 'bench'], cwd=ROOT, stdout=subprocess.PIPE,
+                          stderr=subprocess.STDOUT, text=True)
+    if done.returncode != 0:
+        sys.exit(f'the build failed:\n{done.stdout}')
 
 
 def side_by_side(actions):

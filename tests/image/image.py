@@ -3,7 +3,7 @@
 --network host --ipc host --read-only --cap-drop all --security-opt no-new-privileges".
 
 The base image is a Debian that is bootstrapped here, without the files that debian:bookworm-slim omits. It
-is not identical to that image."""
+is not identical to that image. In place of micromamba's image, there is one with only this machine's micromamba."""
 
 import json
 import os
@@ -19,8 +19,10 @@ import bootstrap  # noqa: E402
 
 WORK = SOURCE / 'build' / 'image'
 BASE = 'docker.io/library/debian:bookworm-slim'
+MICROMAMBA = 'docker.io/mambaorg/micromamba:2'
 IMAGE = 'localhost/corosync-exporter'
-TOOLS = ('buildah', 'mmdebstrap')
+AUTHORITIES = '/usr/local/share/ca-certificates'  # this machine's own, such as that of a proxy
+TOOLS = ('buildah', 'mmdebstrap', 'micromamba')
 
 # The files that slim images omit.
 SLIM = [f'--dpkgopt=path-exclude=/usr/share/{directory}/*'
@@ -65,7 +67,11 @@ def build():
     shutil.rmtree(WORK / 'store', ignore_errors=True)
     container = _buildah('from', 'scratch')
     _buildah('add', '--quiet', container, base, '/')
+    _buildah('add', '--quiet', container, AUTHORITIES, AUTHORITIES)
     _buildah('commit', '--quiet', '--rm', container, BASE)
+    container = _buildah('from', 'scratch')
+    _buildah('add', '--quiet', container, os.path.realpath(shutil.which('micromamba')), '/bin/micromamba')
+    _buildah('commit', '--quiet', '--rm', container, MICROMAMBA)
     # Docker's format, because OCI's has no HEALTHCHECK.
     _buildah('build', '--pull-never', '--format', 'docker', '--build-arg', 'REVISION=tested',
              '--tag', IMAGE, SOURCE)

@@ -52,8 +52,7 @@ def _checked(*command, **keywords):
 def build_package(directory, version=None):
     """Builds the release and its .deb. With `version`, only packages the last build, as that version."""
     if version is None:
-        _checked('cmake', '--preset', 'release')
-        _checked('cmake', '--build', '--preset', 'release')
+        _checked('deploy/compile', 'release')
     directory.mkdir(parents=True)
     version = [] if version is None else ['-D', f'CPACK_PACKAGE_VERSION={version}']
     _checked('cpack', '--config', BUILD / 'CPackConfig.cmake', '-G', 'DEB', '-B', directory, *version)

@@ -73,6 +73,13 @@ TEST_F(LogTest, ALineBeginsWithTheTimeInUtcToTheMillisecond) {
   EXPECT_GE(after, timegm(&utc));
 }
 
+TEST_F(LogTest, RoundNumbersGetNoExponent) {
+  Logger{LogLevel::info, LogFormat::logfmt, descriptor()}.warn(
+      "x", {{"long", 100000.0}, {"short", 0.0001}, {"exact", 86400.123456789}});
+  EXPECT_EQ(written_after_the_time(),
+            "level=warn msg=x long=100000 short=0.0001 exact=86400.123456789\n");
+}
+
 TEST_F(LogTest, LogfmtWritesKeysWithPlainValues) {
   Logger{LogLevel::info, LogFormat::logfmt, descriptor()}.warn(
       "quorum lost", {{"members", 1}, {"after", 2.5}, {"known", true}, {"provider", "votequorum"}});

@@ -85,8 +85,7 @@ struct Votequorum {
 
   // Everything that changes after the start.
   [[nodiscard]] auto state() const {
-    // Signed, because on big endian, gcc 12's library misorders vectors of unsigned numbers.
-    std::vector<std::int64_t> each_expects;
+    std::vector<std::uint32_t> each_expects;
     for (const auto& [id, node] : nodes) {
       each_expects.push_back(node.expected);
     }

@@ -16,16 +16,13 @@
 #include <string>
 #include <vector>
 
-// clang-tidy 14 misreads a defaulted operator<=>.
-// NOLINTBEGIN(modernize-use-nullptr,readability-implicit-bool-conversion)
 namespace corosync_exporter::checks::simulated {
 
 using Nodes = std::uint32_t;  // a bit for each node; the lowest is node 1
 
 // corosync.conf
 struct File {
-  // Bytes, because on big endian, gcc 12's library misorders vectors of wider unsigned numbers.
-  std::vector<std::uint8_t> votes{};
+  std::vector<std::uint32_t> votes{};
   std::uint32_t expected_votes = 0;
   bool two_node = false;
   std::optional<bool> wait_for_all{};
@@ -298,4 +295,3 @@ inline bool can_split(const Daemon& daemon, const Daemon& restarted) {
 }
 
 }  // namespace corosync_exporter::checks::simulated
-// NOLINTEND(modernize-use-nullptr,readability-implicit-bool-conversion)

@@ -79,20 +79,20 @@ void vary(std::vector<File>& files, Value File::*option, const std::vector<Value
 
 std::vector<File> all_files() {
   std::vector<File> all;
-  for (const std::vector<std::uint8_t>& votes :
-       std::vector<std::vector<std::uint8_t>>{{1, 1},
-                                              {1, 1, 1},
-                                              {1, 1, 1, 1},
-                                              {1, 1, 1, 1, 1},
-                                              {1, 1, 1, 1, 1, 1},
-                                              {1, 2},
-                                              {2, 1, 1},
-                                              {1, 1, 3},
-                                              {2, 2, 2},
-                                              {1, 2, 1, 1},
-                                              {2, 1},
-                                              {1, 1, 0},
-                                              {2, 1, 1, 1, 1, 1}}) {
+  for (const std::vector<std::uint32_t>& votes :
+       std::vector<std::vector<std::uint32_t>>{{1, 1},
+                                               {1, 1, 1},
+                                               {1, 1, 1, 1},
+                                               {1, 1, 1, 1, 1},
+                                               {1, 1, 1, 1, 1, 1},
+                                               {1, 2},
+                                               {2, 1, 1},
+                                               {1, 1, 3},
+                                               {2, 2, 2},
+                                               {1, 2, 1, 1},
+                                               {2, 1},
+                                               {1, 1, 0},
+                                               {2, 1, 1, 1, 1, 1}}) {
     std::vector<File> files{{.votes = votes}};
     const std::uint32_t listed = files[0].votes_of(files[0].all());
     std::vector<std::uint32_t> expected(listed + 3);
@@ -169,7 +169,7 @@ Review review_about(const Cluster& cluster, const std::optional<model::Remainder
   const std::map<std::string, std::vector<std::size_t>> breakers{
       {"lowest", {0}}, {"highest", {file.votes.size() - 1}}, {"2 1", {1, 0}}, {"invalid", {}}};
   model::Configured configured{
-      .quorum = {.node_votes = {file.votes.begin(), file.votes.end()},
+      .quorum = {.node_votes = file.votes,
                  .lists_this_node = true,
                  .expected_votes =
                      file.expected_votes != 0 ? std::optional{file.expected_votes} : std::nullopt,
