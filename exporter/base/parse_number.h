@@ -3,6 +3,7 @@
 #pragma once
 
 #include <charconv>
+#include <memory>
 #include <optional>
 #include <string_view>
 #include <system_error>
@@ -14,7 +15,7 @@ namespace corosync_exporter {
 template <class Number, class... Format>
 [[nodiscard]] std::optional<Number> parse_number(std::string_view text, Format... format) {
   Number number{};
-  const char* const all = text.data() + text.size();
+  const char* const all = std::to_address(text.end());
   const auto [end, error] = std::from_chars(text.data(), all, number, format...);
   return error == std::errc{} && end == all ? std::optional{number} : std::nullopt;
 }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <utility>
 #include <vector>
 
 #include "model/foretell.h"
@@ -109,7 +110,7 @@ Effect effect_of_tie(const Facts& facts, const Members& members, std::uint64_t r
                                           [&](const auto& node) { return !is_member(node.first); });
   const bool is_sure = now.auto_tie_breaker && breaker.kind != model::TieBreaker::Kind::unknown &&
                        (!is_list || is_member(breaker.list.front())) &&
-                       static_cast<std::uint64_t>(gone) < required;
+                       std::cmp_less(gone, required);
   return is_sure ? Effect::keeps : Effect::may_end;
 }
 

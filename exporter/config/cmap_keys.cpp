@@ -2,6 +2,7 @@
 #include "config/cmap_keys.h"
 
 #include <charconv>
+#include <memory>
 
 namespace corosync_exporter::config {
 namespace {
@@ -18,7 +19,7 @@ bool skip(std::string_view& rest, std::string_view text) {
 
 std::optional<std::uint32_t> take_number(std::string_view& rest) {
   std::uint32_t number = 0;
-  const auto [end, error] = std::from_chars(rest.data(), rest.data() + rest.size(), number);
+  const auto [end, error] = std::from_chars(rest.data(), std::to_address(rest.end()), number);
   if (error != std::errc{}) {
     return std::nullopt;
   }

@@ -196,7 +196,7 @@ void correct_port(InForce& state, int link, const std::string& address,
   const auto usual = default_of(state.keys, key, state.dialect);
   for (const auto& port : {value_of(state.keys, key, state.dialect), loaded, usual}) {
     if (ports.contains(port)) {
-      set(state, key, *port);
+      set(state, key, port.value());
       if (port == usual || !ports.contains(usual)) {
         state.unproven.erase(key);
       }

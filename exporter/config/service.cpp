@@ -68,7 +68,7 @@ std::optional<std::string> file_of_service(std::string_view text, Dialect dialec
     return value.empty() ? std::nullopt : std::optional{value.front()};
   }
   Words arguments;
-  Words command = last_value_of(text, "ExecStart");
+  const Words command = last_value_of(text, "ExecStart");
   for (const std::string& word : command.empty() ? Words{"$COROSYNC_OPTIONS"} : command) {
     std::string name = word;
     std::erase_if(name, [](char character) { return std::string_view{"${}"}.contains(character); });

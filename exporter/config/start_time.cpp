@@ -63,7 +63,7 @@ bool is_directory_of_system(const std::filesystem::path& path, const std::filesy
                                    "lib/systemd/system", "usr/lib/systemd/system"};
   return std::ranges::any_of(directories, [&](const char* name) {
     const std::filesystem::path whole = root / name;
-    return std::mismatch(path.begin(), path.end(), whole.begin(), whole.end()).first == path.end();
+    return std::ranges::mismatch(path, whole).in1 == path.end();
   });
 }
 

@@ -24,7 +24,7 @@ namespace {
 
 template <class Address>
 sockaddr* as_sockaddr(Address& address) {
-  return static_cast<sockaddr*>(static_cast<void*>(&address));
+  return reinterpret_cast<sockaddr*>(&address);
 }
 
 // There is no route from an address that is not local.

@@ -34,7 +34,7 @@ void check(int error, const char* call) {
 template <class Struct>
 Struct first_of(Bytes bytes) {
   Struct value{};
-  std::memcpy(&value, bytes.data(), std::min(sizeof value, bytes.size()));
+  bytes.copy(reinterpret_cast<char*>(&value), sizeof value);
   return value;
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <ranges>
 #include <utility>
 #include <variant>
 
@@ -33,7 +34,7 @@ Timeline::Entries joined(Timeline::Entries entries, const Timeline::Entries& new
   entries.insert(entries.end(), newer.begin(), newer.end());
   std::size_t subjects = 0;
   std::size_t count = 0;
-  const auto too_old = std::find_if(entries.rbegin(), entries.rend(), [&](const auto& entry) {
+  const auto too_old = std::ranges::find_if(entries | std::views::reverse, [&](const auto& entry) {
     for (const Told& told : entry->told) {
       subjects += told.names.size();
     }
@@ -48,7 +49,7 @@ Timeline::Entries joined(Timeline::Entries entries, const Timeline::Entries& new
 std::optional<Told> Replay::take(const RecordEntry& entry) {
   // A loss that its run has not ended has lasted at least until that run last saw it.
   if (lost_for_ && (is_about(entry, ChangeKind::exporter_started) || entry.boot != boot_)) {
-    run_.end_loss({.lasted = *std::exchange(lost_for_, std::nullopt), .is_at_least = true});
+    run_.end_loss({.lasted = std::exchange(lost_for_, std::nullopt).value(), .is_at_least = true});
   }
   follow_clock(entry);
   follow_loss(entry);
@@ -155,7 +156,7 @@ void Replay::follow_loss(const RecordEntry& entry) {
 
 std::optional<Told> Replay::end_before(const RecordEntry& entry) const {
   if (const auto* const found = std::get_if<ResetFound>(&entry.what)) {
-    return Told{.at = on_record_clock(found->resets.newest->last_entry.at),
+    return Told{.at = on_record_clock(found->resets.newest.value().last_entry.at),
                 .change = {.kind = ChangeKind::host_reset}};
   }
   if (is_about(entry, ChangeKind::exporter_started) && last_ && !entry.boot.empty() &&

@@ -21,7 +21,7 @@ std::optional<RingId> ring_of_loss(const ClusterState& state, SteadyTime now) {
   const View view{state, now};
   const bool lacks_device = view.quorum_rules() && view.configured_device() == nullptr;
   return view.quorate() == false && state.quorum.whole_loss_since && lacks_device
-             ? std::optional{state.present->verdict->ring}
+             ? std::optional{state.present.value().verdict.value().ring}
              : std::nullopt;
 }
 
@@ -32,7 +32,7 @@ bool may_continue_loss(const ClusterState& state) {
 }
 
 void continue_loss(ClusterState& state, const OpenLoss& open) {
-  if (may_continue_loss(state) && state.present->verdict->ring == open.ring &&
+  if (may_continue_loss(state) && state.present.value().verdict.value().ring == open.ring &&
       !step_between(open.since, state.clock) && open.since.steady <= state.quorum.lost_since) {
     state.quorum.whole_loss_since = open.since.steady;
   }

@@ -85,7 +85,7 @@ void Symptoms::see_ring(const NodeListNotified& event, const Present& before, St
 
 void Symptoms::see_verdict(const QuorumNotified& event, const ClusterState& before,
                            SteadyTime now) {
-  const Settlement& settlement = before.present->settlement;
+  const Settlement& settlement = before.present.value().settlement;
   const auto since = settlement.syncing_since();
   const SteadyTime seen = seen_until(before, now);
   if (since && event.ring.sequence >= settlement.newest_sequence() &&

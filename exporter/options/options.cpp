@@ -72,7 +72,7 @@ milliseconds parse_duration(const std::string& text) {
       refuse(text, "is not a duration such as 500ms, 5s or 1m30s");
     }
     std::int64_t count = 0;
-    const auto error = std::from_chars(digits.data(), digits.data() + digits.size(), count).ec;
+    const auto error = std::from_chars(digits.data(), std::to_address(digits.end()), count).ec;
     if (error != std::errc{} || count > (longest.count() - total) / unit->in_milliseconds) {
       refuse(text, "is longer than a year");
     }

@@ -54,9 +54,9 @@
   F(votequorum_trackstop)
 
 // As in an entry of the PLT: the jump leaves the arguments and the return address alone.
-#if defined(__x86_64__)
+#ifdef __x86_64__
 #define JUMP_THROUGH(pointer) "endbr64; jmp *" pointer "(%rip)"
-#elif defined(__aarch64__)
+#elifdef __aarch64__
 #define JUMP_THROUGH(pointer) \
   "hint 34; adrp x16, " pointer "; ldr x16, [x16, :lo12:" pointer "]; br x16"  // hint 34: bti c
 #else
@@ -110,8 +110,10 @@ void* address_of(const char* function) {
 
 bool load(const char* library) { return dlopen(library, RTLD_NOW | RTLD_GLOBAL) != nullptr; }
 
-// 101 is the first priority for programs, so this runs before the other static initializers.
-[[gnu::constructor(101)]] void load_node_libraries() {
+constexpr int first_priority = 101;  // of those for programs
+
+// Runs before the other static initializers.
+[[gnu::constructor(first_priority)]] void load_node_libraries() {
   const bool is_loaded = load("libquorum.so.5") && load("libvotequorum.so.8") &&
                          load("libcmap.so.4") &&
                          (load("libcfg.so.7") || load("libcfg.so.6"));  // corosync 3 and 2.4

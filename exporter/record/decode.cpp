@@ -31,7 +31,7 @@ void require(bool condition) {
 template <class Value>
 Value needed(std::optional<Value> value) {
   require(value.has_value());
-  return *std::move(value);
+  return std::move(value).value();
 }
 
 // The fields of a JSON object. A field may be absent; one of a wrong type or size throws Invalid.

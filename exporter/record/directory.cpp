@@ -30,7 +30,7 @@ std::optional<std::string> text_of(const std::filesystem::path& path) {
   }
   struct stat status {};
   if (fstat(file.get(), &status) != 0 || !S_ISREG(status.st_mode) ||
-      static_cast<std::uint64_t>(status.st_size) > Limits{}.total_bytes) {
+      std::cmp_greater(status.st_size, Limits{}.total_bytes)) {
     return std::nullopt;
   }
   std::string text(static_cast<std::size_t>(status.st_size), '\0');

@@ -116,8 +116,9 @@ void Writer::append_to_reserve(std::span<const RecordEntry> entries) {
   }
   write(lines);
   // An attempt that failed may have left lines behind these.
-  if (ftruncate(open_->file.get(), static_cast<off_t>(open_->bytes)) != 0) {
-    fail_to("truncate", directory_ / name_of(open_->segment));
+  const auto& open = open_.value();
+  if (ftruncate(open.file.get(), static_cast<off_t>(open.bytes)) != 0) {
+    fail_to("truncate", directory_ / name_of(open.segment));
   }
 }
 
@@ -207,22 +208,23 @@ void Writer::make_room() {
 // After an error, the next attempt writes to the same place. So it replaces a part of a line, and
 // the kernel writes the pages again, which it would not do for a second sync alone.
 void Writer::write(const std::string& lines) {
-  const std::string text = open_->prefix + lines;
-  std::uint64_t end = open_->bytes;
+  auto& open = open_.value();
+  const std::string text = open.prefix + lines;
+  std::uint64_t end = open.bytes;
   for (std::string_view rest = text; !rest.empty();) {
     const ssize_t count =
-        pwrite(open_->file.get(), rest.data(), rest.size(), static_cast<off_t>(end));
+        pwrite(open.file.get(), rest.data(), rest.size(), static_cast<off_t>(end));
     if (count < 0) {
-      fail_to("write", directory_ / name_of(open_->segment));
+      fail_to("write", directory_ / name_of(open.segment));
     }
     rest.remove_prefix(static_cast<std::size_t>(count));
     end += static_cast<std::uint64_t>(count);
   }
-  if (fdatasync(open_->file.get()) != 0) {
-    fail_to("sync", directory_ / name_of(open_->segment));
+  if (fdatasync(open.file.get()) != 0) {
+    fail_to("sync", directory_ / name_of(open.segment));
   }
-  open_->bytes = end;
-  open_->prefix.clear();
+  open.bytes = end;
+  open.prefix.clear();
 }
 
 }  // namespace corosync_exporter::record

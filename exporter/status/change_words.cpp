@@ -19,6 +19,7 @@ std::string unnamed(NodeId id) { return "node " + to_string(id); }
 // "node2", or "node 2" if it has no name.
 std::vector<std::string> node_names(const Told& told) {
   std::vector<std::string> texts;
+  texts.reserve(told.names.size());
   for (std::size_t i = 0; i < told.names.size(); ++i) {
     texts.push_back(told.names[i].empty() ? unnamed(told.change.nodes[i]) : told.names[i]);
   }
@@ -56,7 +57,7 @@ std::string links(const Told& told) {
 
 std::string mtu(const Told& told, const char* fell_or_rose) {
   const bool one = told.names.size() + told.more == 1;
-  const auto& [from, to] = *told.change.mtu_bytes;
+  const auto& [from, to] = told.change.mtu_bytes.value();
   return "MTU of " + links(told) + fell_or_rose + (one ? " from " : ", one from ") +
          std::to_string(from) + " to " + std::to_string(to) + " bytes";
 }
@@ -70,12 +71,12 @@ std::string lasted(const Change& change, std::string_view how = "") {
 
 // " 3 times", or nothing for once.
 std::string how_often(const Change& change) {
-  return change.times.value_or(1) == 1 ? "" : " " + std::to_string(*change.times) + " times";
+  return change.times.value_or(1) == 1 ? "" : " " + std::to_string(change.times.value()) + " times";
 }
 
 // "its links went down and the token was lost". Empty if there was no sign.
 std::string signs(const Told& departure) {
-  const Signs& seen = *departure.change.signs;
+  const Signs& seen = departure.change.signs.value();
   std::vector<std::string> texts;
   if (seen.links_down == true) {
     const bool one = departure.names.size() + departure.more == 1;
@@ -123,11 +124,11 @@ std::string phrase(const Told& told, std::optional<Length> loss_so_far) {
     case ChangeKind::connected:
       return std::string{"connected to corosync: "} + quorum_in_words(told.quorate);
     case ChangeKind::connection_failed:
-      return with_detail(why_not_connected(*change.failure), *change.failure);
+      return with_detail(why_not_connected(change.failure.value()), change.failure.value());
     case ChangeKind::disconnected:
       return with_detail(
-          has_ended(*change.failure) ? "corosync ended" : "connection to corosync lost",
-          *change.failure);
+          has_ended(change.failure.value()) ? "corosync ended" : "connection to corosync lost",
+          change.failure.value());
     case ChangeKind::fell_silent:
       return change.lasted ? "last answer before corosync fell silent: its state counts as unknown"
                            : "corosync does not answer: its state counts as unknown";
@@ -151,10 +152,10 @@ std::string phrase(const Told& told, std::optional<Length> loss_so_far) {
     case ChangeKind::quorum_regained:
       return "quorum regained after " + lasted(change);
     case ChangeKind::source_failed:
-      return "reading from " + std::string{name_of(*change.source)} +
-             " failed: " + describe(*change.failure);
+      return "reading from " + std::string{name_of(change.source.value())} +
+             " failed: " + describe(change.failure.value());
     case ChangeKind::source_recovered:
-      return "reading from " + std::string{name_of(*change.source)} + " works again";
+      return "reading from " + std::string{name_of(change.source.value())} + " works again";
     case ChangeKind::links_down:
       return links(told) + " down";
     case ChangeKind::links_up:
@@ -168,8 +169,8 @@ std::string phrase(const Told& told, std::optional<Length> loss_so_far) {
     case ChangeKind::device_silent:
       return "quorum device casts no vote on " + nodes(told);
     case ChangeKind::expected_votes:
-      return "expected votes changed from " + std::to_string(change.votes->first) + " to " +
-             std::to_string(change.votes->second);
+      return "expected votes changed from " + std::to_string(change.votes.value().first) + " to " +
+             std::to_string(change.votes.value().second);
     case ChangeKind::clock_put_forward:
       return "the system clock was set forward by " + lasted(change);
     case ChangeKind::clock_put_back:
@@ -186,14 +187,14 @@ std::string phrase(const Told& told, std::optional<Length> loss_so_far) {
     case ChangeKind::scheduling_pause:
       return "corosync did not run for " +
              (change.times > 1U
-                  ? lasted(change, " in total") + ", in " + counted(*change.times, "pause")
+                  ? lasted(change, " in total") + ", in " + counted(change.times.value(), "pause")
                   : lasted(change));
     case ChangeKind::links_flapped:
       return links(told) + " went down and up again" +
              (change.times > told.names.size() + told.more ? how_often(change) : "");
     case ChangeKind::retransmits:
-      return "this node sent " + counted(*change.times, "message") + " again, and " +
-             counted(*change.sent, "new one") + ", within " + lasted(change) +
+      return "this node sent " + counted(change.times.value(), "message") + " again, and " +
+             counted(change.sent.value(), "new one") + ", within " + lasted(change) +
              " (the sender counts retransmits, not the node that misses them)";
     case ChangeKind::slow_sync:
       return "the sync of the new membership took " + lasted(change);
@@ -213,9 +214,9 @@ std::string phrase(const Told& told, std::optional<Length> loss_so_far) {
     case ChangeKind::client_stuck_over:
       return recovery_in_words(change.client);
     case ChangeKind::ring_faulty:
-      return "redundant ring " + std::to_string(*change.ring) + " became faulty";
+      return "redundant ring " + std::to_string(change.ring.value()) + " became faulty";
     case ChangeKind::ring_recovered:
-      return "redundant ring " + std::to_string(*change.ring) + " works again";
+      return "redundant ring " + std::to_string(change.ring.value()) + " works again";
     case ChangeKind::reloaded:
       return "corosync reloaded its configuration";
     case ChangeKind::reload_failed:
@@ -229,7 +230,7 @@ std::string phrase(const Told& told, std::optional<Length> loss_so_far) {
     case ChangeKind::host_reset:
       return "last entry before this machine stopped without a shutdown";
     case ChangeKind::entries_dropped:
-      return "the record lacks " + std::to_string(*change.times) +
+      return "the record lacks " + std::to_string(change.times.value()) +
              " of the next entries: the disk did not take them";
   }
   return "";
@@ -250,7 +251,7 @@ bool begins_with_its_nodes(ChangeKind kind) {
 bool is_said_by(const Told& departure, ChangeKind kind) {
   return kind == ChangeKind::departure_observed || kind == ChangeKind::token_lost ||
          kind == ChangeKind::consensus_timed_out ||
-         (kind == ChangeKind::links_down && departure.change.signs->links_down == true);
+         (kind == ChangeKind::links_down && departure.change.signs.value().links_down == true);
 }
 
 // The observations about the nodes that left in this entry, or null.

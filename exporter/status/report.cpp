@@ -127,7 +127,7 @@ void Report::take(const RecordEntry& entry) {
     add_end(*end);
   }
   if (const auto& newest = replay_.resets().newest; unclaimed_ && newest && newest->by_watchdog) {
-    events_[*std::exchange(unclaimed_, std::nullopt)].words += watchdog_claims_it;
+    events_[std::exchange(unclaimed_, std::nullopt).value()].words += watchdog_claims_it;
   }
   if (const auto* const happened = std::get_if<Happened>(&entry.what)) {
     const Told told = named(happened->told, replay_.names());

@@ -370,6 +370,7 @@ std::vector<Warning> warnings_of(const Status& status, const View& view) {
 
 std::vector<SourceView> sources_of(const ClusterState& state, SteadyTime now) {
   std::vector<SourceView> views;
+  views.reserve(state.sources.size());
   for (const auto& [source, status] : state.sources) {
     views.push_back({.source = source,
                      .current = is_current(state, source, now),

@@ -10,7 +10,7 @@ namespace corosync_exporter::watch {
 template <const auto& table>
 class CheckedKey {
  public:
-  using Row = typename std::remove_cvref_t<decltype(table)>::value_type;
+  using Row = std::remove_cvref_t<decltype(table)>::value_type;
 
   consteval CheckedKey(const char* key) : row_{find(key)} {}
 

@@ -411,7 +411,7 @@ void Readings::give_up(Source source, Drain::EndedBy ended_by) {
 }
 
 template <class Reader, class... More>
-Reader& Readings::connected(std::unique_ptr<Reader>& reader, More... more) {
+Reader& Readings::connected(std::unique_ptr<Reader>& reader, const More&... more) {
   if (!reader) {
     reader = std::make_unique<Reader>(calls_, more...);
   }

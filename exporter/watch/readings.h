@@ -113,7 +113,7 @@ class Readings {
   [[nodiscard]] StatisticsReader& statistics();
   void give_up(model::Source source, Drain::EndedBy ended_by = Drain::EndedBy::corosync);
   template <class Reader, class... More>
-  Reader& connected(std::unique_ptr<Reader>& reader, More... more);
+  Reader& connected(std::unique_ptr<Reader>& reader, const More&... more);
   template <class Reader>
   void drain(std::unique_ptr<Reader>& reader, Drain::EndedBy ended_by);
 

@@ -15,7 +15,7 @@ constexpr std::array<std::uint8_t, 12> mapped{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, UINT
 Network network_of(const in_addr& address) {
   Network network;
   std::ranges::copy(mapped, network.bytes.begin());
-  std::memcpy(network.bytes.data() + mapped.size(), &address, sizeof(address));
+  std::memcpy(&network.bytes[mapped.size()], &address, sizeof(address));
   return network;
 }
 

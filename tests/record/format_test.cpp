@@ -59,7 +59,7 @@ TEST(FormatTest, EachKindOfChangeIsDocumented) {
     const std::string name{name_of(kind)};
     const bool is_stored = kind != ChangeKind::exporter_killed && kind != ChangeKind::host_reset;
     EXPECT_NE(schema.find('"' + name + '"'), std::string::npos) << name;
-    EXPECT_EQ(document.find('`' + name + '`') != std::string::npos, is_stored) << name;
+    EXPECT_EQ(document.contains('`' + name + '`'), is_stored) << name;
   }
 }
 

@@ -87,7 +87,7 @@ TEST(LossTest, ATimeInWhichCorosyncMayHaveRunDoesNot) {
 }
 
 TEST(LossTest, AnEndOrABeginningThatTheExporterHasNotSeenIsSaid) {
-  Story ended = not_quorate().disconnect().wait(14s).connect().verdict(true, ring(1, 28));
+  const Story ended = not_quorate().disconnect().wait(14s).connect().verdict(true, ring(1, 28));
   EXPECT_EQ(lengths_in(shown_with(ended)).front(),
             "Quorum regained after at least 4.2 s" + left_out);
   Story crashed = quorate().disconnect().wait(14s);

@@ -89,7 +89,7 @@ TEST(TimesTest, AfterPausesEachTimeAndLengthIsExactOrATrueBound) {
 }
 
 TEST(TimesTest, ALossThatEndsInAPauseCountsWhatWasSeen) {
-  Story story =
+  const Story story =
       three_quorate().verdict(false, ring(1, 8)).wait(3s).pause(7s).verdict(true, ring(1, 8));
   EXPECT_EQ(newest_sentence(story),
             "Quorum regained after at least 3 s, not counting the time in which the state was "
@@ -141,7 +141,8 @@ TEST(TimesTest, AnUnconfirmedQuorumDatesFromItsLastConfirmation) {
   EXPECT_THAT(status_page(status_after(story), {}),
               HasSubstr(headline_since("Quorate", story.timeline().verdict_since()->at)));
 
-  Story forming = Story{story}.wait(2s).node_list({.ring = ring(1, 12), .members = ids({1, 2})});
+  const Story forming =
+      Story{story}.wait(2s).node_list({.ring = ring(1, 12), .members = ids({1, 2})});
   EXPECT_THAT(status_page(status_after(forming), {}),
               HasSubstr(headline_since("Quorate, unconfirmed", proven)));
 

@@ -13,6 +13,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <print>
 #include <string>
 
 namespace {
@@ -40,8 +41,8 @@ class Deadline : public ::testing::EmptyTestEventListener {
     alarm(0);
     if (seconds_ > 0 && test.result()->Failed() &&
         test.result()->elapsed_time() > seconds_ * 1000L / 6) {
-      std::printf("%s.%s has waited in vain, so the other cases are left out\n",
-                  test.test_suite_name(), test.name());
+      std::println("{}.{} has waited in vain, so the other cases are left out",
+                   test.test_suite_name(), test.name());
       ::testing::GTEST_FLAG(fail_fast) = true;
     }
   }

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <ranges>
 #include <string>
 #include <vector>
 
@@ -63,10 +64,7 @@ struct Seen {
   }
 
   [[nodiscard]] Story story() const {
-    std::vector<NodeId> members;
-    for (const auto& [node, voter] : votes.nodes) {
-      members.push_back(node);
-    }
+    const auto members = std::views::keys(votes.nodes) | std::ranges::to<std::vector>();
     ConfigurationRead all = reading;
     all.running = running;
     Story story = Story{}.connect();

@@ -336,7 +336,7 @@ TEST(ChecksTest, NoReloadIsAdvisedThatTakesHalfOfTheVotesAway) {
             .on_disk({.changes = {{}}, .is_parsed = true, .quorum = three().quorum});
     for (const char* const check : {"no_fault_tolerance", "restart_changes"}) {
       const std::string said = sentences({check, cluster});
-      EXPECT_EQ(said.find("needs more than a reload") != std::string::npos, votes == 5) << said;
+      EXPECT_EQ(said.contains("needs more than a reload"), votes == 5) << said;
     }
   }
 }
@@ -374,7 +374,7 @@ TEST(ChecksTest, OneRuleHoldsForRaisedAndForLoweredVotes) {
            {three().expected(9), three()}}) {
     const std::string said = advice_to_apply(from, to);
     SCOPED_TRACE(std::to_string(++number) + ": " + said);
-    EXPECT_EQ(said.find("corosync-cfgtool -R") == std::string::npos, costs_quorum);
+    EXPECT_EQ(!said.contains("corosync-cfgtool -R"), costs_quorum);
   }
 }
 
@@ -558,7 +558,7 @@ TEST(ChecksTest, AnEditGetsEachWarningThatItWouldGetInForceAndIsThenNotApplied) 
     const Configured edited = three().crypto(plain()).on_disk(file_of(row.cluster));
     const std::string said = sentences({"restart_changes", edited});
     for (const Check& check : all_checks()) {
-      EXPECT_EQ(said.find("fails the check " + std::string{check.name}) != std::string::npos,
+      EXPECT_EQ(said.contains("fails the check " + std::string{check.name}),
                 std::ranges::count(warnings, check.name) > 0)
           << check.name << ": " << said;
     }

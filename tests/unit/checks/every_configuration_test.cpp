@@ -96,7 +96,7 @@ std::vector<File> all_files() {
     std::vector<File> files{{.votes = votes}};
     const std::uint32_t listed = files[0].votes_of(files[0].all());
     std::vector<std::uint32_t> expected(listed + 3);
-    std::iota(expected.begin(), expected.end(), 0);
+    std::ranges::iota(expected, 0U);
     vary(files, &File::expected_votes, expected);
     vary(files, &File::wait_for_all, {std::nullopt, false, true});
     for (const auto option : {&File::two_node, &File::last_man_standing, &File::auto_tie_breaker,
@@ -145,7 +145,7 @@ std::vector<Cluster> all_clusters() {
 // The same with every standard library.
 template <class Item>
 std::vector<Item> sample_of(std::vector<Item> items, std::size_t size) {
-  std::mt19937 random{1};  // NOLINT(cert-msc32-c,cert-msc51-cpp): the sample must stay the same
+  std::mt19937 random{1};  // the sample must stay the same
   size = std::min(size, items.size());
   for (std::size_t i = 0; i < size; ++i) {
     std::swap(items[i], items[i + random() % (items.size() - i)]);
@@ -247,13 +247,9 @@ bool is_meant_to_split(const Cluster& cluster) {
            (started(*next, 1, false).quorate || started(*next, 2, false).quorate));
 }
 
-bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
-
 bool says_split_brain(const Finding& finding) {
-  return has(finding.message, "can both have quorum") ||
-         has(finding.message, "cut off keeps its quorum");
+  return finding.message.contains("can both have quorum") ||
+         finding.message.contains("cut off keeps its quorum");
 }
 
 TEST(EveryConfigurationTest, AFindingNamesEachSplitBrain) {
@@ -325,9 +321,10 @@ const std::vector<Claim>& claims() {
          bool holds = whole(daemon).expected == std::stoul(found[3]) &&
                       (daemon.two_node || whole(daemon).quorum == std::stoul(found[2]));
          for (std::size_t i = 0; i < daemon.votes.size(); ++i) {
-           const bool is_named = has(found[1], " node") ? !has(found[1], " or ") ||
-                                                              has(found[1], std::to_string(i + 1))
-                                                        : has(found[1], std::to_string(i + 1));
+           const bool is_named = found[1].str().contains(" node")
+                                     ? !found[1].str().contains(" or ") ||
+                                           found[1].str().contains(std::to_string(i + 1))
+                                     : found[1].str().contains(std::to_string(i + 1));
            holds =
                holds && !(is_named &&
                           shrunk(daemon, whole(daemon), daemon.all() & ~(1U << i), true).quorate);
@@ -438,8 +435,8 @@ std::vector<Cluster> following(const Cluster& cluster, const std::string& said) 
   static const std::regex both{",? and "};
   std::smatch found;
   EXPECT_TRUE(std::regex_match(advice, found, form)) << advice;
-  EXPECT_EQ(has(advice, "dd a quorum device") || has(advice, "emove the device"),
-            has(advice, "With diskless sbd"))
+  EXPECT_EQ(advice.contains("dd a quorum device") || advice.contains("emove the device"),
+            advice.contains("With diskless sbd"))
       << advice;
   std::vector<Cluster> results;
   for (const std::string& choice :
@@ -452,7 +449,7 @@ std::vector<Cluster> following(const Cluster& cluster, const std::string& said) 
     const auto fresh = start(file);
     const bool restarts =
         start(cluster.file)
-            ? has(found[3], "restart the whole cluster")
+            ? found[3].str().contains("restart the whole cluster")
             : fresh && options_of(*fresh) != options_of(reload(cluster.daemon, file));
     const auto next = restarts ? fresh : std::nullopt;
     results.push_back(
@@ -590,16 +587,16 @@ void expect_remedies_to_help(const Cluster& cluster, const Remains& left,
   for (const std::string& remedy : split(caution.substr(caution.find("First")), either)) {
     Remains mended = left;
     std::vector<File> edited = files;
-    if (has(remedy, "bring the missing nodes back") || has(remedy, "restore the vote")) {
+    if (remedy.contains("bring the missing nodes back") || remedy.contains("restore the vote")) {
       mended.part = shrunk(cluster.daemon, left.part,
-                           has(remedy, "nodes back") ? cluster.daemon.all() : left.part.members,
-                           left.part.has_vote || has(remedy, "restore the vote"));
+                           remedy.contains("nodes back") ? cluster.daemon.all() : left.part.members,
+                           left.part.has_vote || remedy.contains("restore the vote"));
     }
     for (File& file : edited) {
-      file.expected_votes = has(remedy, "delete expected_votes") ? 0 : file.expected_votes;
+      file.expected_votes = remedy.contains("delete expected_votes") ? 0 : file.expected_votes;
     }
     const Losses losses{cluster, mended, edited};
-    EXPECT_TRUE(has(remedy, "runbook") ||
+    EXPECT_TRUE(remedy.contains("runbook") ||
                 losses.at_reload + (restarts ? losses.at_restart : 0) == 0)
         << remedy;
   }
@@ -609,9 +606,9 @@ void expect_right_caution(const Cluster& cluster, const Remains& left,
                           const std::vector<File>& files, bool restarts,
                           const std::string& caution) {
   const Losses losses{cluster, left, files};
-  const bool only_restarts = has(caution, "restart now") && !has(caution, "reload");
+  const bool only_restarts = caution.contains("restart now") && !caution.contains("reload");
   if (losses.at_reload > 0 || (restarts && losses.at_restart > 0)) {
-    EXPECT_TRUE(has(caution, "end") && (losses.at_reload == 0 || !only_restarts));
+    EXPECT_TRUE(caution.contains("end") && (losses.at_reload == 0 || !only_restarts));
   } else if (losses.for_a_moment > 0) {
     EXPECT_TRUE(restarts || !caution.empty());
   } else {  // the model knows the last membership, and changes all votes at once
@@ -620,10 +617,10 @@ void expect_right_caution(const Cluster& cluster, const Remains& left,
                                  cluster.file.votes);
     };
     const bool may_tie = cluster.daemon.asks_for_tie_breaker || cluster.file.auto_tie_breaker;
-    EXPECT_TRUE(caution.empty() || (has(caution, "may end") && may_tie) ||
+    EXPECT_TRUE(caution.empty() || (caution.contains("may end") && may_tie) ||
                 std::ranges::any_of(files, has_other_votes));
   }
-  if (has(caution, "now ends")) {
+  if (caution.contains("now ends")) {
     EXPECT_EQ(only_restarts ? losses.at_restart : losses.at_reload, files.size());
   }
   if (!caution.empty()) {
@@ -632,7 +629,7 @@ void expect_right_caution(const Cluster& cluster, const Remains& left,
 }
 
 TEST(EveryConfigurationTest, WhileNodesAreOffEachAdviceThatCostsTheQuorumSaysSoFirst) {
-  std::mt19937 random{1};  // NOLINT(cert-msc32-c,cert-msc51-cpp): the sample must stay the same
+  std::mt19937 random{1};  // the sample must stay the same
   std::map<bool, int> cautions;
   for (const Cluster& cluster : clusters()) {
     const auto nodes = static_cast<Nodes>(random() & cluster.file.all()) | 1U;
@@ -649,7 +646,8 @@ TEST(EveryConfigurationTest, WhileNodesAreOffEachAdviceThatCostsTheQuorumSaysSoF
         std::ranges::transform(following(cluster, finding.advice), std::back_inserter(files),
                                &Cluster::file);
         const auto [caution, rest] = parts_of(finding.advice);
-        expect_right_caution(cluster, left, files, has(rest, "restart the whole cluster"), caution);
+        expect_right_caution(cluster, left, files, rest.contains("restart the whole cluster"),
+                             caution);
         ++cautions[!caution.empty()];
       }
     }
@@ -670,7 +668,7 @@ TEST(EveryConfigurationTest, TheManualSendsTheReaderToTheAdviceAndNamesNoOption)
   for (const Check& check : all_checks()) {
     const std::string remedy{check.remedy};
     EXPECT_TRUE(!found.contains(check.name) ||
-                (has(remedy, "as the finding advises") && !std::regex_search(remedy, option)))
+                (remedy.contains("as the finding advises") && !std::regex_search(remedy, option)))
         << remedy;
   }
 }
