@@ -1,4 +1,4 @@
-# Refuses a compiler that is too old, and lets the programs of the build find its C++ library.
+# Refuses a compiler that is too old, and lets the build work with one that is not the system's.
 
 set(oldest_gcc 16)
 set(oldest_clang 22)
@@ -44,4 +44,11 @@ if(NOT CMAKE_CROSSCOMPILING)
   file(REAL_PATH "${library}" library)
   cmake_path(GET library PARENT_PATH directory)
   list(APPEND CMAKE_BUILD_RPATH "${directory}")
+endif()
+
+# CMake reads this from the compiler's line for the linker, but not if the compiler's path has a blank. It would then
+# find none of Debian's libraries.
+if(NOT CMAKE_LIBRARY_ARCHITECTURE AND NOT CMAKE_CROSSCOMPILING AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+  execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-multiarch
+                  OUTPUT_VARIABLE CMAKE_LIBRARY_ARCHITECTURE OUTPUT_STRIP_TRAILING_WHITESPACE)
 endif()

@@ -65,6 +65,9 @@ add_test(NAME package
   COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/check-package ${PROJECT_SOURCE_DIR})
 set_tests_properties(package PROPERTIES
   LABELS release FIXTURES_SETUP release RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
+add_test(NAME package_starts COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/package/test_bare.py)
+set_tests_properties(package_starts PROPERTIES
+  LABELS release FIXTURES_REQUIRED release RESOURCE_LOCK compiler SKIP_RETURN_CODE ${skipped} TIMEOUT 1800)
 add_test(NAME quickstart
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-quickstart ${PROJECT_SOURCE_DIR})
 set_tests_properties(quickstart PROPERTIES
@@ -74,7 +77,8 @@ add_test(NAME plain_install
   COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/building/test_install.py ${PROJECT_SOURCE_DIR}/build/release)
 add_test(NAME other_systems COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/building/test_apt.py)
 add_test(NAME build_scripts COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/building/test_scripts.py)
-set_tests_properties(plain_configure plain_install other_systems build_scripts PROPERTIES
+add_test(NAME toolchain COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/building/test_toolchain.py)
+set_tests_properties(plain_configure plain_install other_systems build_scripts toolchain PROPERTIES
   LABELS release SKIP_RETURN_CODE ${skipped} TIMEOUT 600)
 set_tests_properties(plain_install PROPERTIES FIXTURES_REQUIRED release RESOURCE_LOCK compiler)
 add_test(NAME plain_cmake COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/building/plain-cmake)

@@ -16,7 +16,6 @@ import tempfile
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-OLDEST_CMAKE = re.search(r'cmake_minimum_required\(VERSION ([\d.]+)', (ROOT / 'CMakeLists.txt').read_text())[1]
 SOURCES = ('civetweb', 'prometheus-cpp')
 
 # Runs the program of its name. While the file `busy` exists, it holds dpkg's lock meanwhile, as another program would.
@@ -59,7 +58,7 @@ class Case(unittest.TestCase):
         self.work.chmod(0o755)  # apt reads as a user of its own
         self.clone = self.work / 'clone'
         for script in ('deploy/civetweb', 'deploy/deb', 'deploy/packages', 'deploy/quickstart', 'deploy/stack.sh',
-                       'tests/run'):
+                       'deploy/toolchain', 'tests/run'):
             write(self.clone / script, (ROOT / script).read_text(), 0o755)
 
 
@@ -93,8 +92,7 @@ class LikeUbuntuTest(Case):
             do('dpkg-source', '--build', source, cwd=cls.repository / 'pool')
         write(cls.shared / 'wget/etc/wgetrc', 'of the package')
         write(cls.shared / 'wget/DEBIAN/conffiles', '/etc/wgetrc\n')
-        for name, more in (('cmake', 'Version: 3.22.1-1ubuntu1'), ('cmark', 'Version: 1'), ('wget', 'Version: 1'),
-                           ('curl', 'Version: 1\nConflicts: procps'),
+        for name, more in (('wget', 'Version: 1'), ('curl', 'Version: 1\nConflicts: procps'),
                            ('chromium-browser', 'Version: 2:1snap1\nProvides: chromium')):
             write(cls.shared / name / 'DEBIAN/control',
                   f'Package: {name}\n{more}\nArchitecture: all\nMaintainer: a <a@example.com>\nDescription: x\n')
@@ -129,7 +127,7 @@ class LikeUbuntuTest(Case):
         write(self.work / 'apt.conf', f'Dir "{self.root}";\nDir::State::status "{self.status}";\n'
               f'DPkg::Options {{"--root={self.root}"; "--log=/dev/null"; "--refuse-confold,confdef";}};\n')
         self.environment = {'APT_CONFIG': self.work / 'apt.conf', 'DPKG_ADMINDIR': self.status.parent,
-                            'PATH': path_without(self.work / 'bin', 'cmake')}
+                            'PATH': path_without(self.work / 'bin')}
         self.mark = self.root / 'var/lib/corosync-exporter-packages.unfinished'
         packages = self.clone / 'deploy/packages'
         packages.write_text(packages.read_text().replace('=/var/lib/', f'={self.root}/var/lib/'))
@@ -179,9 +177,6 @@ class LikeUbuntuTest(Case):
         done = self.script('packages', group)
         return done, set(re.findall(r'^Package: (\S+)', self.status.read_text(), re.MULTILINE)) - present
 
-    def own_cmake(self, version):
-        write(self.work / 'bin' / 'cmake', f'#!/bin/sh\necho cmake version {version}\n', 0o755)
-
     def test_the_snap_of_chromium_is_left_out(self):
         done, added = self.install('test', lacking={'chromium', 'wget'})
         self.assertEqual((done.returncode, added), (0, {'wget'}), done.stdout)
@@ -228,22 +223,6 @@ class LikeUbuntuTest(Case):
         done, added = self.install('test', lacking={'wget'})
         self.assertEqual((done.returncode, added), (0, {'wget'}), done.stdout)
         self.assertEqual((busy.exists(), self.mark.exists()), (False, False))
-
-    def test_an_old_cmake_of_apt_is_named_before_anything_is_installed(self):
-        done, added = self.install('build', lacking={'cmake', 'cmark'})
-        self.assertEqual((done.returncode, added), (1, set()))
-        self.assertIn(f'needs CMake {OLDEST_CMAKE} or newer, but apt has 3.22.1', done.stdout)
-
-    def test_so_is_an_old_cmake_in_the_path(self):
-        self.own_cmake('3.24.9')
-        done, added = self.install('build', lacking={'cmark'})
-        self.assertEqual((done.returncode, added), (1, set()))
-        self.assertIn('/bin/cmake has 3.24.9', done.stdout)
-
-    def test_a_newer_cmake_in_the_path_takes_the_place_of_the_package(self):
-        self.own_cmake(f'{OLDEST_CMAKE}.0')
-        done, added = self.install('build', lacking={'cmake', 'cmark'})
-        self.assertEqual((done.returncode, added), (0, {'cmark'}), done.stdout)
 
 
 if __name__ == '__main__':

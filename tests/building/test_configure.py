@@ -90,11 +90,25 @@ class ConfigureTest(unittest.TestCase):
             self.assertTrue(any(words in command for command in self.commands().values()), words)
         self.assertFalse((self.build / 'civetweb').exists(), 'deploy/civetweb would take it for the source')
 
-    def test_each_file_includes_what_fmt_11_has_moved(self):
-        """Debian's fmt is older, so no build would notice."""
-        texts = {file.name: file.read_text() for file in ROOT.glob('exporter/**/*.[ch]*')}
-        self.assertEqual([name for name, text in texts.items() if 'fmt::join' in text and 'fmt/ranges.h' not in text],
-                         [])
+    def refusal(self, compiler):
+        """What a first run says with the compiler that this command line starts."""
+        wrapper = self.source / 'compiler'
+        wrapper.write_text(f'#!/bin/sh\nexec {compiler} "$@"\n')
+        wrapper.chmod(0o755)
+        done = subprocess.run(['cmake', '--fresh', '-B', 'refused', f'-DCMAKE_CXX_COMPILER={wrapper}'],
+                              cwd=self.source, env=ENVIRONMENT, text=True, capture_output=True)
+        self.assertEqual((done.returncode, done.stderr.count('CMake Error')), (1, 1), done.stderr)
+        self.assertIn('The build needs GCC 16, or clang 22', done.stderr)
+        return ' '.join(done.stderr.split())
+
+    def test_an_old_compiler_gets_one_message(self):
+        self.assertIn('is GNU 15.', self.refusal('g++ -w -D__GNUC__=15'))
+        self.assertIn('is Clang 21.', self.refusal('clang++-22 -w -D__clang_major__=21'))
+
+    def test_so_does_a_new_clang_with_an_old_library(self):
+        (self.source / 'old').mkdir()
+        (self.source / 'old/version').write_text('#define _GLIBCXX_RELEASE 15\n')
+        self.assertIn('has another library', self.refusal(f'clang++-22 -I "{self.source}/old"'))
 
     def test_the_revision_is_unknown(self):
         self.configure()

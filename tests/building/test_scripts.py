@@ -10,7 +10,7 @@ import tempfile
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-PROJECT = """cmake_minimum_required(VERSION 3.25)
+PROJECT = """cmake_minimum_required(VERSION 4.4)
 project(corosync-exporter VERSION 1.2.0
         LANGUAGES NONE)
 foreach(target corosync-exporter harness unit_tests)
@@ -28,11 +28,12 @@ class ScriptsTest(unittest.TestCase):
         for name in ('deploy', 'tests', 'bin'):
             (self.clone / name).mkdir()
         for name in ('CMakePresets.json', 'tests/run', 'tests/summary', 'tests/allowed-skips', 'deploy/deb',
-                     'deploy/lab', 'deploy/release', 'deploy/stack.sh', 'deploy/version'):
+                     'deploy/compile', 'deploy/lab', 'deploy/release', 'deploy/stack.sh', 'deploy/version'):
             shutil.copy(ROOT / name, self.clone / name)
         (self.clone / 'CMakeLists.txt').write_text(PROJECT)
         for name in ('deploy/packages', 'deploy/civetweb', 'bin/npm'):
             self.mock(name)
+        self.mock('deploy/toolchain', 'echo "$PATH"')
 
     def mock(self, name, commands=''):
         (self.clone / name).write_text(f'#!/bin/sh\n{commands}\n')
@@ -47,8 +48,8 @@ class ScriptsTest(unittest.TestCase):
 
     @unittest.skipIf(os.geteuid(), 'another user needs root')
     def test_a_user_with_sudo_and_a_strict_umask_can_read_the_reports(self):
-        """The user keeps the one capability that this sudo needs."""
-        self.mock('bin/sudo', 'shift; exec setpriv --reuid=0 "$@"')
+        """The user keeps the one capability that this sudo needs. Like the real one, it has its own PATH."""
+        self.mock('bin/sudo', 'shift; PATH=/usr/bin exec setpriv --reuid=0 "$@"')
         self.mock('bin/sleep', 'exit 1')  # ends the loop that keeps sudo's permission
         self.assertIn('2 passed, 0 failed', self.shell(
             'chown -R 65534 .; umask 077; setpriv --reuid=65534 --regid=65534 --clear-groups '

@@ -88,6 +88,10 @@ def read(path):
     return _run('chroot', f'--userspec={config()["User"]}', _mounted(IMAGE), 'cat', path)
 
 
+def dynamic_section(path):
+    return _run('readelf', '--dynamic', _mounted(IMAGE) + path)
+
+
 def config():
     """The configuration in the image: user, entry point, health check and labels."""
     return json.loads(_buildah('inspect', '--type', 'image', IMAGE))['Docker']['config']

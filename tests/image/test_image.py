@@ -50,6 +50,9 @@ class ImageTest(clients.Clients, case.ClusterCase):
         self.assertEqual(image.read('/usr/share/doc/prometheus-corosync-exporter/copyright'), notices)
         self.assertIn('Apache License', image.read('/usr/share/common-licenses/Apache-2.0'))  # they refer to it
 
+    def test_the_program_has_no_library_path_of_the_build(self):
+        self.assertNotRegex(image.dynamic_section('/usr/bin/corosync-exporter'), r'RPATH|RUNPATH|libstdc\+\+|libgcc')
+
     def test_the_labels_have_the_name_and_the_revision(self):
         labels = image.config()['Labels']
         self.assertEqual(labels['org.opencontainers.image.title'], 'corosync-exporter')
