@@ -194,15 +194,13 @@ class DashboardsCase(case.ClusterCase):
         return [(dict(labels), value) for labels, value in highest.items()]
 
     def _tiles(self, cluster):
-        """What each tile of both dashboards shows: {title: {(text, colour)}}."""
+        """What each tile of both dashboards shows for its highest value: {title: {(text, colour)}}."""
         variables, found = self._variables(cluster), {}
         for dashboard in dashboards():
             for panel in (panel for panel in dashboard['panels'] if panel['type'] == 'stat'):
                 values = [value for target in panel['targets'] for _, value in self._ask(
                     Question('', '', '', target['expr'], frozenset()), variables)]
-                if 'transformations' in panel:  # the highest of the cluster
-                    values = sorted(values)[-1:]
-                found[panel['title']] = {tiles.shown(panel, value) for value in values or [None]}
+                found[panel['title']] = {tiles.shown(panel, max(values, default=None))}
         return found
 
     def _expect_texts(self, texts):
