@@ -28,7 +28,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
     cmake_path(NORMAL_PATH directory)
     set(library_option "--gcc-install-dir=${directory}")
     add_compile_options($<$<COMPILE_LANGUAGE:CXX>:${library_option}>)
-    add_link_options(${library_option})
+    add_link_options(${library_option} --sysroot=/) # it takes that GCC's linker, which may have a root of its own
   endif()
   execute_process(COMMAND ${CMAKE_CXX_COMPILER} ${library_option} -x c++ -include version -E -dM /dev/null
                   OUTPUT_VARIABLE macros ERROR_QUIET)

@@ -29,7 +29,7 @@ std::optional<std::string> text_of(const std::filesystem::path& path) {
     fail_to("read", path);  // not the file's fault, so it must not count as unreadable
   }
   struct stat status {};
-  if (fstat(file.get(), &status) != 0 || !S_ISREG(status.st_mode) ||
+  if (file.get() < 0 || fstat(file.get(), &status) != 0 || !S_ISREG(status.st_mode) ||
       std::cmp_greater(status.st_size, Limits{}.total_bytes)) {
     return std::nullopt;
   }

@@ -143,7 +143,7 @@ void Writer::continue_newest() {
     return;
   }
   Descriptor file = open_path(directory_ / name_of(segments.back()), O_RDWR | O_NOFOLLOW);
-  const off_t size = lseek(file.get(), 0, SEEK_END);
+  const off_t size = file.get() < 0 ? 0 : lseek(file.get(), 0, SEEK_END);
   char last = '\n';
   if (size > 0 && pread(file.get(), &last, 1, size - 1) == 1) {
     open_ = Open{.segment = segments.back(),

@@ -135,7 +135,7 @@ struct SourceView {
   std::optional<model::Failure> failure{};
 };
 
-struct Status {
+struct Status {  // NOLINT(clang-analyzer-optin.performance.Padding): there is one for a request
   Moment now{};  // the clock for all times that are shown: on_clock(now, at)
   std::uint64_t generation = 0;
   std::shared_ptr<const model::Timeline> timeline{};

@@ -74,6 +74,10 @@ class ToolchainTest(unittest.TestCase):
                     rf'\Atoolchain: .* GCC {GCC} .* CMake {CMAKE} .*into your PATH, or put micromamba there.*\n\Z')
         self.assertFalse((self.clone / 'build').exists())
 
+    def test_a_failure_leaves_the_shell_its_path(self):
+        self.mock('shell', f'PATH=$("{self.clone}/deploy/toolchain" cmake 2>/dev/null); echo "$? $PATH"')
+        self.assertRegex(self.script(self.bin / 'shell'), f'^1 (.*:)?{self.bin}$')
+
     def test_only_the_tool_that_is_too_old_or_missing_is_named(self):
         self.have(f'{GCC}.1.0', f'cmake version {CMAKE}.0', f'v{int(NODE) - 1}.9.0')
         for change in (lambda: None, (self.bin / 'node').unlink):
