@@ -88,8 +88,8 @@ class ToolchainTest(unittest.TestCase):
     def test_a_fetch_that_was_interrupted_is_repeated_and_a_whole_one_is_not(self):
         fetch = ('while [ "$1" != --prefix ]; do shift; done; mkdir -p "$2/bin"; '
                  f'printf "#!/bin/sh\\necho {CMAKE}.0\\n" >"$2/bin/cmake"; chmod +x "$2/bin/cmake"')
-        self.mock('micromamba', f'{fetch}; exit 130')
-        self.assertIn('micromamba failed', self.script('deploy/toolchain', 'cmake', status=1))
+        self.mock('micromamba', f'{fetch}; echo its reason; exit 130')
+        self.assertIn('its reason\ntoolchain: micromamba failed', self.script('deploy/toolchain', 'cmake', status=1))
         self.mock('micromamba', fetch)
         fetching, path = self.script('deploy/toolchain', 'cmake').splitlines()
         self.assertIn('Fetching CMake', fetching)
