@@ -39,8 +39,8 @@ template <class Key, class Value>
 class SharedMap {
  public:
   using Map = std::map<Key, Value>;
-  using value_type = typename Map::value_type;
-  using const_iterator = typename Map::const_iterator;
+  using value_type = Map::value_type;
+  using const_iterator = Map::const_iterator;
   using iterator = const_iterator;
 
   SharedMap() = default;

@@ -4,7 +4,7 @@
 To measure them again, run this as root. It takes more than an hour.
 
     tests/run -R cluster_alerts    # installs the packages, and builds the program
-    UPDATE_GOLDEN=1 setarch -R tests/cluster/long_alerts.py
+    UPDATE_GOLDEN=1 tests/cluster/long_alerts.py
 """
 
 import datetime

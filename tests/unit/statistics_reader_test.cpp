@@ -55,7 +55,7 @@ TEST_F(StatisticsReaderTest, ReadsAllFieldsOfALink) {
                                              {Traffic::pong, "pong"},
                                              {Traffic::pmtu, "pmtu"}};
   for (const auto& [kind, name] : names) {
-    const auto counter = [&, name = name](const std::string& direction, const std::string& what) {
+    const auto counter = [&](const std::string& direction, const std::string& what) {
       statistics[link + direction + name + what] = ++next;
       return next;
     };
