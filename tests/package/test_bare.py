@@ -14,8 +14,10 @@ import tempfile
 import unittest
 import urllib.request
 
-import bootstrap
-import machine
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / 'harness'))
+
+import bootstrap  # noqa: E402
+import machine  # noqa: E402
 
 
 class BareTest(unittest.TestCase):
