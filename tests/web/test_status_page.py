@@ -271,16 +271,22 @@ class RunbookTest(PageCase):
             '[...document.querySelectorAll("ol > li")].map(step => getComputedStyle(step).listStyleType)')
         self.assertEqual(set(markers), {'decimal'})
 
+    def test_a_list_within_a_step_has_its_marks(self):
+        self.open_runbook(self.start_exporter(1))
+        markers = self.browser.evaluate(
+            '[...document.querySelectorAll("li > ul > li")].map(item => getComputedStyle(item).listStyleType)')
+        self.assertEqual(set(markers), {'disc'})
+
     def test_it_fits_screens_and_phones(self):
         exporter = self.start_exporter(1)
-        for width, height in ((1280, 900), (390, 844)):
+        for width, height in ((1280, 900), (360, 780)):
             for dark in (False, True):
                 self.open_runbook(exporter, width=width, height=height, dark=dark)
                 self.assertLessEqual(
                     self.browser.evaluate('document.documentElement.scrollWidth'), width)
-                lines = self.browser.text('pre').strip().splitlines()
-                self.assertEqual(self.browser.evaluate('''new Set([...document.querySelector("pre code")
-                    .getClientRects()].map(({top}) => top)).size'''), len(lines), 'a line of the commands wraps')
+                self.assertEqual(self.browser.evaluate('''[...document.querySelectorAll("pre")]
+                    .filter(block => block.scrollWidth > block.clientWidth).map(block => block.textContent)'''), [],
+                                 'these blocks are cut off')
                 background = self.browser.evaluate('getComputedStyle(document.body).backgroundColor')
                 self.assertEqual(background, 'rgb(15, 19, 23)' if dark else 'rgb(243, 245, 247)')
                 # A picture of all 18,000 lines of pixels takes seconds.
