@@ -2,9 +2,9 @@
 // Keeps the secrets of corosync.conf out of the exporter's state, and so out of each output.
 //
 // A slip can put a key or a password under any name, so unknown lines are not stored at all. Of a
-// secret setting, a digest remains, which shows a change and must not be shown itself. A comment or
-// a lost line break can also put a secret behind any value, and corosync takes that as a part of
-// it.
+// secret setting, a digest remains, which shows a change and must not be shown itself. A comment, a
+// paste or a lost line break can also put a secret behind any value, and corosync takes that as a
+// part of it.
 //
 // Pure.
 #pragma once
@@ -21,7 +21,8 @@ namespace corosync_exporter::config {
 [[nodiscard]] bool is_stored_whole(std::string_view key);
 [[nodiscard]] bool is_concealed(std::string_view stored);
 
-// The value with an ellipsis in place of a comment, or of what looks like the next line: `word:`.
+// The value up to its first blank or `#`, and an ellipsis for any rest. Only the ellipsis remains
+// if the name of the next line may be joined to it: `word:`.
 [[nodiscard]] std::string without_rest(std::string_view value);
 
 }  // namespace corosync_exporter::config

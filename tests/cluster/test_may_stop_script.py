@@ -134,6 +134,9 @@ class ScriptTest(MaintenanceCase):
         for changes, words in (
                 ({'device': wrapped}, r"corosync.conf:\d+: Can't store"),
                 ({'totem': {'join': '50 # SECRET'}}, 'but "50…'),
+                *(({'totem': {'join': f'50{separator}SECRET'}}, 'but "50…')
+                  for separator in (' ', '\t', '#', ' // was ', '\u00a0')),
+                ({'totem': {'keyfile': '/etc/lost SECRET'}}, 'Could not open /etc/lost…'),
                 ({'totem': {'join': '50key: SECRET'}}, 'but "…'),
                 ({'totem': {'keyfile': 'SECRET'}}, 'Could not open the keyfile: No such file'),
                 ({'totem': {'keyfile': '/SECRET+' * 22}}, 'Could not open the keyfile: No such file'),

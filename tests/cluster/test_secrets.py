@@ -129,9 +129,12 @@ class SecretsTest(MaintenanceCase):
         self.assert_commands_clean()
 
     def test_behind_a_value_of_corosync_conf(self):
-        """After a comment sign, or in the next line, if the line break is lost."""
+        """After a comment sign, a blank, or a lost line break. secrets_test.cpp tries each setting and separator."""
         def rests():
             return f' # {self.secret()}', f'  key: {self.secret()}', f'\texec_ping: curl {self.secret()}'
+
+        def some_rests():
+            return f'{self.random.choice(("#", " ", " // was "))}{self.secret()}', *rests()[1:]
 
         self.lab.restart(self.plain_conf())
         exporter = self.start_recording_exporter()
@@ -139,7 +142,7 @@ class SecretsTest(MaintenanceCase):
                                ('net {', 'algorithm: lms')]).replace('device {\n', 'device {\nmodel: net\n')
         values = list(re.finditer(r'(?m)^ *\w+: .*', conf))
         self.assertGreater(len(values), 15)
-        for value, rest in ((value, rest) for value in values for rest in rests()):
+        for value, rest in ((value, rest) for value in values for rest in some_rests()):
             with self.subTest(value[0] + rest):
                 (self.lab.etc(1) / 'corosync.conf').write_text(self.plain_conf())
                 wait_until(lambda: 'restart_changes' not in (page := exporter.get('/').body)
