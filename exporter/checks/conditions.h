@@ -11,6 +11,8 @@ namespace corosync_exporter::checks {
 // file_checks.cpp: the next start
 [[nodiscard]] std::optional<Problem> will_not_start(const Facts& facts);
 [[nodiscard]] std::optional<Problem> restart_changes(const Facts& facts);
+// No other check can judge such a file.
+[[nodiscard]] bool file_loses_provider(const Facts& facts);
 
 // option_checks.cpp: the options of votequorum, and the quorum device
 [[nodiscard]] std::optional<Problem> option_disabled(const Facts& facts);

@@ -29,8 +29,8 @@ constexpr auto table = std::to_array<Check>({
      .finds = "After a restart, this node would run with other settings than it does now, and "
               "perhaps stay alone. [The file differs from the running "
               "configuration](corosync-conf.md), or a name in it has another address now.",
-     .remedy = "Undo or [apply the change](runbook.md#changes) as the finding advises. If the file "
-               "would add a warning, the finding names that check; then correct the file first.",
+     .remedy = "Undo or [apply the change](runbook.md#changes) as the finding advises. The finding "
+               "names the checks that the file would fail, and says if you must correct it first.",
      .source = "`remove_ro_entries` in corosync's `exec/cfg.c`"},
     {.name = "node_listed_twice",
      .severity = Severity::warning,

@@ -232,7 +232,7 @@ class Edits(case.ClusterCase):
             'loopback_address': [pair.replace('10.77.1.2', '127.0.0.2'), pair.replace('10.77.1.2', 'localhost')],
             'expected_votes_too_low': [conf(3, quorum={'expected_votes': 1})],
             'expected_votes_too_high': [conf(2, quorum={'two_node': 1, 'expected_votes': 3})],
-            'option_disabled': [conf(3, quorum={'auto_tie_breaker': 1})],
+            'option_disabled': [conf(nodes, quorum={'auto_tie_breaker': 1, 'two_node': 1}) for nodes in (2, 3)],
             'slower_than_watchdog': [conf(2, totem={'token': 30000}, **self.CONF),
                                      conf(2, device=device(votes=1, timeout=50000, sync_timeout=60000))],
             'consensus_too_short': [conf(3, totem={'consensus': 1500})],
@@ -247,6 +247,7 @@ class Edits(case.ClusterCase):
             'single_link': [conf(2, links=1, **self.CONF)],
             'not_encrypted': [conf(2, totem=PLAIN, **self.CONF)],
         }
+        only_in_force = ('no_fault_tolerance', 'even_votes', 'single_link', 'not_encrypted')
         table = pathlib.Path(__file__).resolve().parents[2] / 'exporter/checks/table.cpp'
         severities = dict(re.findall(r'\.name = "(\w+)",\s+\.severity = Severity::(\w+)', table.read_text()))
         self.assertCountEqual(edits, severities)
@@ -258,7 +259,8 @@ class Edits(case.ClusterCase):
             with self.subTest(check, number=number):
                 said = self.finding_about(exporter, text.replace('totem {', 'totem {\nip_version: ipv4'), number)
                 is_warning = severities[check] == 'warning'
-                self.assertEqual(re.findall(r'fails the check (\w+)', said), [check] if is_warning else [], said)
+                self.assertEqual(re.findall(r'fails the check (\w+)', said), [] if check in only_in_force else [check],
+                                 said)
                 self.assertIn('Do not apply this file' if is_warning else ', or apply it.', said)
                 self.assertEqual('restart the whole cluster' in said, not is_warning, said)
 

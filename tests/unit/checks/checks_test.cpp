@@ -545,8 +545,10 @@ Names warnings_of(const Configured& cluster) {
   return names;
 }
 
-TEST(ChecksTest, AnEditGetsEachWarningThatItWouldGetInForceAndIsThenNotApplied) {
+TEST(ChecksTest, AnEditGetsTheFindingsThatItWouldGetInForceAndAWarningHoldsItBack) {
   using ::testing::HasSubstr;
+  const std::set<std::string_view> only_in_force{"no_fault_tolerance", "even_votes", "single_link",
+                                                 "not_encrypted"};
   std::set<std::string_view> named{"restart_changes"};
   int number = 0;
   for (const Case& row : cases()) {
@@ -554,15 +556,20 @@ TEST(ChecksTest, AnEditGetsEachWarningThatItWouldGetInForceAndIsThenNotApplied) 
     if (row.cluster.file || row.cluster.in_force) {
       continue;  // no file alone leads there
     }
-    const Names warnings = warnings_of(row.cluster);
     const Configured edited = three().crypto(plain()).on_disk(file_of(row.cluster));
     const std::string said = sentences({"restart_changes", edited});
+    Names failed = found(row.cluster.story());
+    std::erase_if(failed, [&](std::string_view check) { return only_in_force.contains(check); });
     for (const Check& check : all_checks()) {
       EXPECT_EQ(said.contains("fails the check " + std::string{check.name}),
-                std::ranges::count(warnings, check.name) > 0)
+                std::ranges::contains(failed, check.name))
           << check.name << ": " << said;
     }
-    named.insert(warnings.begin(), warnings.end());
+    named.insert(failed.begin(), failed.end());
+    Names warnings = warnings_of(row.cluster);
+    if (disabled_at_start(row.cluster.quorum) == DisabledOption::tie_breaker_for_odd_votes) {
+      std::erase(warnings, "option_disabled");
+    }
     for (const char* const check : {"restart_changes", "not_encrypted"}) {
       const std::string advice = sentences({check, edited});
       const auto holds_back = AllOf(::testing::ContainsRegex("but correct it|First correct"),
@@ -577,7 +584,7 @@ TEST(ChecksTest, AnEditGetsEachWarningThatItWouldGetInForceAndIsThenNotApplied) 
     }
   }
   for (const Check& check : all_checks()) {
-    EXPECT_EQ(named.contains(check.name), check.severity == Severity::warning) << check.name;
+    EXPECT_NE(named.contains(check.name), only_in_force.contains(check.name)) << check.name;
   }
 }
 
@@ -644,6 +651,36 @@ TEST(ChecksTest, WithoutANodeListANodeCountsUntilItsVoteIsNoLongerExpected) {
   };
   EXPECT_EQ(expecting(3), Names{"two_node_with_more_nodes"});
   EXPECT_EQ(expecting(2), Names{});
+}
+
+// Only corosync 2 runs without a node list.
+TEST(ChecksTest, AnEditWithoutANodeListIsJudgedByItsExpectedVotesAndTheMembers) {
+  struct Row {
+    std::uint32_t seen, members, expected_now, expected, own_votes;
+    bool is_a_pair;
+  };
+  for (const Row& row : {Row{3, 2, 3, 2, 1, true},      // the third node has left
+                         Row{3, 3, 3, 2, 1, false},     // it has not
+                         Row{3, 2, 3, 3, 1, false},     // its vote is still expected
+                         Row{2, 2, 2, 3, 1, false},     // it is to come
+                         Row{2, 2, 4, 4, 2, true},      // two votes each
+                         Row{2, 2, 2, 4, 2, true},      // from now on
+                         Row{3, 2, 6, 4, 2, true},      // and the third node has left
+                         Row{2, 2, 3, 3, 1, true},      // the other node has two
+                         Row{3, 2, 3, 4, 2, false}}) {  // only this node gets two
+    NextStart file = file_of(unlisted().expected(row.expected).with(two_node));
+    file.own_votes = row.own_votes;
+    Story story = unlisted().expected(row.expected_now).on_disk(file).story();
+    const auto first = [](std::uint32_t count) {
+      return count == 2 ? ids({1, 2}) : ids({1, 2, 3});
+    };
+    form(story, ring(1, 12), true, first(row.seen), first(row.seen));
+    form(story, ring(1, 16), true, first(row.members));
+    story.read(VotesRead{{.expected = row.expected_now, .present = 2, .required = 2}});
+    const Finding finding = review(story).value().findings.at(0);
+    EXPECT_EQ(finding.advice.contains("or apply it"), row.is_a_pair)
+        << row.expected_now << " to " << row.expected << ": " << finding.message;
+  }
 }
 
 TEST(ChecksTest, NothingIsKnownWithoutCmap) {

@@ -286,5 +286,13 @@ TEST_F(NextStartTest, AnEmptyEntryTakesAPositionButIsNoNode) {
   EXPECT_EQ(next.quorum.value().node_votes.size(), 2U);
 }
 
+TEST_F(NextStartTest, KnowsTheVotesOfThisNodeForAFileWithoutANodeList) {
+  const auto own_votes = [&](const std::string& line) {
+    return next_start_of(file(text() + "quorum {\n" + line + "\n}\n"), &state, nodes).own_votes;
+  };
+  EXPECT_EQ(own_votes(""), 1U);
+  EXPECT_EQ(own_votes("votes: 2"), 2U);
+}
+
 }  // namespace
 }  // namespace corosync_exporter::config
