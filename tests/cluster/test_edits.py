@@ -107,6 +107,11 @@ class EditsTest(lone_corosync.LoneCase):
             self.assert_verdict(conf(3, quorum=TIE_BREAKER | PAIR), HELD_BACK, 'option_disabled')
             self.assert_verdict(conf(5, quorum=TIE_BREAKER, totem={'consensus': 1500}), HELD_BACK,
                                 'option_disabled', 'consensus_too_short')
+            self.assert_verdict(conf(4, quorum=TIE_BREAKER, votes={2: 2}), HELD_BACK, 'option_disabled')
+        with self.running(conf(3, quorum=TIE_BREAKER)):
+            self.assert_verdict(conf(4, quorum=TIE_BREAKER), APPLY)
+            self.assert_verdict(conf(3, quorum=TIE_BREAKER), APPLY)
+            self.assert_verdict(conf(3, quorum=TIE_BREAKER | PAIR), HELD_BACK, 'option_disabled')
 
     def test_a_new_second_link_does_not_fail_single_link(self):
         with self.running(conf(1, links=1)):

@@ -137,6 +137,8 @@ class ScriptTest(MaintenanceCase):
                 *(({'totem': {'join': f'50{separator}SECRET'}}, 'but "50…')
                   for separator in (' ', '\t', '#', ' // was ', '\u00a0')),
                 ({'totem': {'keyfile': '/etc/lost SECRET'}}, 'Could not open /etc/lost…'),
+                ({'totem': {'join': '50 SECRET \r'}}, 'but "50…'),
+                ({'totem': {'join': 'x', 'cluster_name': 'was good'}}, 'but "x" was given'),
                 ({'totem': {'join': '50key: SECRET'}}, 'but "…'),
                 ({'totem': {'keyfile': 'SECRET'}}, 'Could not open the keyfile: No such file'),
                 ({'totem': {'keyfile': '/SECRET+' * 22}}, 'Could not open the keyfile: No such file'),

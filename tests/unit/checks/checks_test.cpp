@@ -566,10 +566,7 @@ TEST(ChecksTest, AnEditGetsTheFindingsThatItWouldGetInForceAndAWarningHoldsItBac
           << check.name << ": " << said;
     }
     named.insert(failed.begin(), failed.end());
-    Names warnings = warnings_of(row.cluster);
-    if (disabled_at_start(row.cluster.quorum) == DisabledOption::tie_breaker_for_odd_votes) {
-      std::erase(warnings, "option_disabled");
-    }
+    const Names warnings = warnings_of(row.cluster);
     for (const char* const check : {"restart_changes", "not_encrypted"}) {
       const std::string advice = sentences({check, edited});
       const auto holds_back = AllOf(::testing::ContainsRegex("but correct it|First correct"),

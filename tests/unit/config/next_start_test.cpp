@@ -286,6 +286,20 @@ TEST_F(NextStartTest, AnEmptyEntryTakesAPositionButIsNoNode) {
   EXPECT_EQ(next.quorum.value().node_votes.size(), 2U);
 }
 
+TEST_F(NextStartTest, ANameWithABlankIsWholeOnlyIfItIsInForce) {
+  const auto with = [](const std::string& name) {
+    return "node {\nnodeid: 3\nring0_addr: 10.0.0.3\nname: rack a\n}\n"
+           "node {\nnodeid: 4\nring0_addr: 10.0.0.4\nname: " +
+           name + "\n}\n";
+  };
+  start(text("", with("rack b")));
+  const model::NextStart next = next_start_of(file(text("", with("rack c"))), &state, nodes);
+  EXPECT_EQ(next.nodes.at(1).name, "rack a");
+  EXPECT_EQ(next.nodes.at(2).name, "rack …");
+  EXPECT_EQ(next_start_of(file(text("", with("rack a"))), &state, nodes).listed_twice.value().value,
+            "rack a");
+}
+
 TEST_F(NextStartTest, KnowsTheVotesOfThisNodeForAFileWithoutANodeList) {
   const auto own_votes = [&](const std::string& line) {
     return next_start_of(file(text() + "quorum {\n" + line + "\n}\n"), &state, nodes).own_votes;

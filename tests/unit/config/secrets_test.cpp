@@ -96,7 +96,9 @@ TEST(SecretsTest, NoneShowsBehindAnyKnownSettingAfterAnySeparator) {
 TEST(SecretsTest, TheListOfTieBreakersAndTheNamesStayWhole) {
   const std::string list = "quorum.auto_tie_breaker_node";
   EXPECT_EQ(concealed(list, "3 1\t2"), "3 1\t2");
-  EXPECT_EQ(concealed(list, "3 1 # 2"), "3 1");
+  EXPECT_EQ(concealed(list, "3 1 # 2"), "3 1 …");
+  EXPECT_EQ(concealed(list, "1,3"), "1,3");
+  EXPECT_EQ(concealed(list, "1 +3"), "1 +3");
   EXPECT_EQ(concealed(list, "lowest # 2"), "lowest …");
   EXPECT_EQ(concealed("totem.cluster_name", "our lab"), "our lab");
   EXPECT_EQ(concealed("nodelist.node.0.name", "rack 1"), "rack 1");
