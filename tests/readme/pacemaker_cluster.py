@@ -20,8 +20,8 @@ from lab import corosync_conf
 from networks import EmptyNetwork
 from waiting import wait_until
 
-PACKAGES = ['systemd', 'systemd-sysv', 'dbus', 'iproute2', 'corosync', 'pacemaker', 'pacemaker-cli-utils',
-            'pacemaker-resource-agents']
+PACKAGES = ['systemd', 'systemd-sysv', 'dbus', 'iproute2', 'corosync', 'corosync-qdevice', 'pacemaker',
+            'pacemaker-cli-utils', 'pacemaker-resource-agents']
 CONF = '/etc/corosync/corosync.conf'
 DISK = ('etc/corosync', 'var/lib/corosync', 'var/lib/pacemaker')  # what a node keeps while it is off
 POWER_ADDRESS, POWER_PORT = '10.77.0.100', 623
@@ -44,12 +44,13 @@ RESOURCES = f'''<resources>
 def system(suite):
     """As after `pcs cluster setup`, the cluster does not start at boot."""
     return bootstrap.kept(suite, machine.ROOT / 'build' / 'machines' / f'pacemaker-{suite}', PACKAGES,
-                          '--customize-hook=chroot "$1" systemctl disable corosync pacemaker')
+                          '--customize-hook=chroot "$1" systemctl disable corosync corosync-qdevice pacemaker')
 
 
-def conf(nodes):
+def conf(nodes, device=None):
     """With corosync's own token timeout."""
-    return corosync_conf(nodes, totem={'token': None}, quorum={'two_node': 1} if nodes == 2 else {})
+    return corosync_conf(nodes, totem={'token': None}, quorum={'two_node': 1} if nodes == 2 and not device else {},
+                         device=device)
 
 
 class Cluster:
@@ -59,7 +60,10 @@ class Cluster:
         self.fenced = []  # each node that Pacemaker has asked the power switch to end
         self.harm = set()
         self.without_power = set()  # their fence devices do not answer
+        self.back_after_a_reboot = set()  # their fence devices switch them on, and their cluster starts at boot
         self._root, self._directory = root, directory
+        self._boots = []
+        self._qnetds = []
         self._disks = {}
         self._switch = EmptyNetwork()
         self._on_switch('link add net up type bridge')
@@ -70,15 +74,15 @@ class Cluster:
         self._is_down = threading.Event()
         threading.Thread(target=self._watch_the_service, daemon=True).start()
 
-    def up(self):
+    def up(self, device=None):
         """Returns when the service runs on the last node."""
         key = os.urandom(128)
         for name in self.names:
             host = self.power_on(name)
-            host.path(CONF).write_text(conf(len(self.names)))
+            host.path(CONF).write_text(conf(len(self.names), device))
             host.path('/etc/corosync/authkey').write_bytes(key)
         for host in self.machines.values():
-            host.run('systemctl', 'start', 'corosync', 'pacemaker')
+            host.run('systemctl', 'start', 'corosync', *(['corosync-qdevice'] if device else []), 'pacemaker')
         self.wait_until_idle()
         host.run('cibadmin', '--create', '--scope', 'resources', '--xml-text', RESOURCES)
         host.run('crm_resource', '--resource', 'service', '--move', '--node', self.names[-1])
@@ -88,6 +92,11 @@ class Cluster:
         self._is_down.set()
         self._power.shutdown()
         self._power.server_close()
+        for boot in self._boots:
+            boot.join()
+        for qnetd in self._qnetds:
+            qnetd.kill()
+            qnetd.wait()
         for name in list(self.machines):
             self.power_off(name)
         for disk in self._disks.values():
@@ -115,6 +124,13 @@ class Cluster:
             self._on_switch(f'link delete {name}')
             os.kill(host.pid, signal.SIGKILL)
             host.wait()
+
+    def start_qnetd(self, address):
+        self._on_switch(f'address add {address}/24 dev net')
+        files = self._directory / f'qnetd-{address}'
+        self._qnetds.append(subprocess.Popen(self._switch.command(
+            1, 'corosync-qnetd', '-f', '-s', 'off', '-l', address,
+            '-S', f'lock_file={files}.pid,local_socket_file={files}.socket'), stderr=subprocess.DEVNULL))
 
     def break_the_switch(self):
         for name in self.machines:
@@ -158,15 +174,20 @@ class Cluster:
                 self.harm.add(f'the service ran on {" and ".join(nodes)}')
 
     def _answer_the_agent(self, connection, *_):
-        """A node stays off, even if Pacemaker asks for a reboot."""
         with connection.makefile() as lines:
-            name = lines.readline().strip()
+            action, name = lines.readline().split()
         self.fenced.append(name)
         if name in self.running():
             self.harm.add(f'{name} was fenced while it ran the service')
         if name not in self.without_power:
             self.power_off(name)
-            connection.sendall(b'off\n')
+            if action == 'reboot' and name in self.back_after_a_reboot:
+                self._boots.append(threading.Thread(target=self._boot, args=[name]))
+                self._boots[-1].start()
+            connection.sendall(b'done\n')
+
+    def _boot(self, name):
+        self.power_on(name).run('systemctl', 'start', '--no-block', 'corosync', 'pacemaker')
 
     def _on_switch(self, command):
         subprocess.run(self._switch.command(1, 'ip', *command.split()), check=True)
