@@ -38,9 +38,15 @@ class Qdevice:
             'ip', 'address', 'add', f'{ARBITER}/24', 'dev', 'link0'), check=True)
 
     def start_arbiter(self, node=None):
-        """On the switch, or where it should not run: on a node."""
-        command = ('sh', '-c', 'mkdir -p /run/corosync-qnetd && exec corosync-qnetd -f -4 -s off')
-        self._start('arbiter', self._lab.command(node, *command) if node else self._lab.switch_command(*command))
+        """On the switch, or where it should not run: on a node.
+
+        Returns once it listens, because a device that is refused sleeps for a random part of its timeout."""
+        def there(*command):
+            return self._lab.command(node, *command) if node else self._lab.switch_command(*command)
+
+        self._start('arbiter', there('sh', '-c', 'mkdir -p /run/corosync-qnetd && exec corosync-qnetd -f -4 -s off'))
+        wait_until(lambda: subprocess.check_output(there('ss', '-Hltn', 'sport', '5403')), VOTE_SECONDS,
+                   'qnetd listens')
 
     def kill_arbiter(self):
         self._kill('arbiter')
