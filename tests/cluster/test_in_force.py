@@ -138,8 +138,8 @@ class FileTest(FileCase):
         self.wait_for_the_same_notes(1, 1, 'will_not_start', 'restart_changes')
 
     def test_the_flag_spells_out_the_control_characters_of_a_name(self):
-        self.write(1, self.lab.conf(names={2: 'a\x1b[2J\rb'}))
-        wait_until(lambda: r'to "a\u001b[2J\u000db"' in (self.lab.run(1, case.exporter.program(), '--may-stop') or ''),
+        self.write(1, self.lab.conf(names={2: 'a\x1b[2J\bb'}))
+        wait_until(lambda: r'to "a\u001b[2J\u0008b"' in (self.lab.run(1, case.exporter.program(), '--may-stop') or ''),
                    case.READ_SECONDS, 'the note has the name')
 
     def test_the_test_of_the_file_does_not_log_that_corosync_exits(self):

@@ -153,7 +153,7 @@ class ScriptTest(MaintenanceCase):
         self.start_exporters()
         conf = self.lab.etc(1) / 'corosync.conf'
         self.addCleanup(conf.write_text, self.lab.conf())
-        conf.write_text(self.lab.conf(totem={'join': CONTROLS}))
+        conf.write_text(self.lab.conf(totem={'join': CONTROLS.replace('\r\t', '\a\b')}))  # a blank ends a value
         old = self.home / 'corosync-exporter'  # as a version that prints names as they are
         old.write_text(f'#!/bin/sh\necho "this node: may stop; note: {CONTROLS}"\n')
         old.chmod(0o755)
