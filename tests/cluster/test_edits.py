@@ -33,9 +33,12 @@ def device(votes=1, heuristics='off', **net):
             'heuristics': {'mode': heuristics}}
 
 
+def card(exporter):
+    return exporter.status().get('configuration', {})
+
+
 def findings(exporter):
-    return {one['check']: f'{one["message"]} {one["advice"]}'
-            for one in exporter.status().get('configuration', {}).get('findings', ())}
+    return {one['check']: f'{one["message"]} {one["advice"]}' for one in card(exporter).get('findings', ())}
 
 
 class EditsTest(lone_corosync.LoneCase):
@@ -44,8 +47,9 @@ class EditsTest(lone_corosync.LoneCase):
         with lone_corosync.started(self.lab, 1, text):
             self.exporter = self.start_exporter(1, **how)
             self.edits = 0
-            wait_until(lambda: 'corosync_votequorum_flag' in self.exporter.page().families(), case.READ_SECONDS,
-                       'it has read the votes')
+            self.exporter.wait_until_ready()
+            wait_until(lambda: (shown := card(self.exporter)).get('file') and 'not_compared' not in shown,
+                       case.READ_SECONDS, 'it has compared the file')
             yield
             self.exporter.stop()
 
@@ -128,8 +132,7 @@ class EditsTest(lone_corosync.LoneCase):
         with self.running(conf(3)):
             self.write(conf(3, totem={'join': 500, 'consensus': 400}))
             self.lab.run(1, 'corosync-cfgtool', '-R')
-            wait_until(lambda: not self.exporter.status()['configuration']['complete'], case.READ_SECONDS,
-                       'it has noticed')
+            wait_until(lambda: card(self.exporter).get('complete') is False, case.READ_SECONDS, 'it has noticed')
             self.assert_verdict(conf(3, quorum=PAIR), HELD_BACK, 'two_node_with_more_nodes')
             self.assert_verdict(conf(3, provider=False), HELD_BACK)
 
@@ -153,8 +156,8 @@ class EditsTest(lone_corosync.LoneCase):
                 'unshare', '--mount', '--propagation', 'unchanged',
                 'sh', '-c', f'mount --bind {resolver} /etc/resolv.conf && exec "$@"', '-')):
             self.write(conf(2, device=device(host='arbiter.example')))
-            wait_until(lambda: self.exporter.status()['configuration'].get('not_compared')
-                       == 'a name server has not answered yet', case.READ_SECONDS, 'it waits for the name')
+            wait_until(lambda: card(self.exporter).get('not_compared') == 'a name server has not answered yet',
+                       case.READ_SECONDS, 'it waits for the name')
             self.assertNotIn('restart_changes', findings(self.exporter))
             said = wait_until(answer_with_the_second_node, case.READ_SECONDS, 'the name has resolved')
             self.assertRegex(said, f'fails the check qnetd_on_a_node.*{HELD_BACK}')
