@@ -14,6 +14,7 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 import case
 import lone_corosync
 import namespaces
+from configuration_card import card, findings
 from lab import IS_COROSYNC_2, corosync_conf
 from waiting import wait_until
 
@@ -31,14 +32,6 @@ def conf(nodes, links=2, **changes):
 def device(votes=1, heuristics='off', **net):
     return {'votes': votes, 'net': {'host': '10.77.0.100', 'algorithm': 'ffsplit'} | net,
             'heuristics': {'mode': heuristics}}
-
-
-def card(exporter):
-    return exporter.status().get('configuration', {})
-
-
-def findings(exporter):
-    return {one['check']: f'{one["message"]} {one["advice"]}' for one in card(exporter).get('findings', ())}
 
 
 class EditsTest(lone_corosync.LoneCase):

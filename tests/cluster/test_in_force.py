@@ -15,6 +15,7 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 import case
 import health
 import lab
+from configuration_card import findings
 from exposition import labels
 from maintenance import PORT, SCRIPT, MaintenanceCase, address_of
 from waiting import wait_until
@@ -24,12 +25,6 @@ STRICT = ['--strict', '--local']
 OTHER_PORT = 'a restart changes totem.interface.0.mcastport from "5405" to "5500"'
 # Only `corosync -t` finds this mistake.
 NO_LOG_DIRECTORY = 'logging {\nto_logfile: yes\nlogfile: /none/corosync.log\n}\n'
-
-
-def findings(exporter):
-    """{check: its message and its advice}"""
-    return {finding['check']: f'{finding["message"]} {finding["advice"]}'
-            for finding in exporter.status().get('configuration', {}).get('findings', ())}
 
 
 class FileCase(MaintenanceCase):

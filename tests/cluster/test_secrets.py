@@ -131,10 +131,8 @@ class SecretsTest(MaintenanceCase):
     def test_behind_a_value_of_corosync_conf(self):
         """After a comment sign, a blank, or a lost line break. secrets_test.cpp tries each setting and separator."""
         def rests():
-            return f' # {self.secret()}', f'  key: {self.secret()}', f'\texec_ping: curl {self.secret()}'
-
-        def some_rests():
-            return f'{self.random.choice(("#", " ", " // was "))}{self.secret()}', *rests()[1:]
+            return (f' # {self.secret()}', f'  key: {self.secret()}', f'\texec_ping: curl {self.secret()}',
+                    self.random.choice(('#', ' ', ' // was ')) + self.secret())
 
         self.lab.restart(self.plain_conf())
         exporter = self.start_recording_exporter()
@@ -142,7 +140,7 @@ class SecretsTest(MaintenanceCase):
                                ('net {', 'algorithm: lms')]).replace('device {\n', 'device {\nmodel: net\n')
         values = list(re.finditer(r'(?m)^ *\w+: .*', conf))
         self.assertGreater(len(values), 15)
-        for value, rest in ((value, rest) for value in values for rest in some_rests()):
+        for value, rest in ((value, rest) for value in values for rest in rests()):
             with self.subTest(value[0] + rest):
                 (self.lab.etc(1) / 'corosync.conf').write_text(self.plain_conf())
                 wait_until(lambda: 'restart_changes' not in (page := exporter.get('/').body)
