@@ -24,8 +24,12 @@ class BasicJudge(Judge):
         """`full` judges the full rules in the same incident."""
         yield from (f'each_loss_is_told: {fault}' for fault in self.each_loss_is_told(full))
         for check in (self.long_faults_page, self.pages_last_as_long_as_their_faults, self.each_reset_is_told,
-                      self.alerts_are_true, self.planned_work_is_silent):
+                      self.alerts_are_true, self.warnings_last_as_long_as_their_faults,
+                      self.planned_work_is_silent):
             yield from (f'{check.__name__}: {fault}' for fault in check())
+
+    def _is_known_to_end(self, alert):
+        return False
 
     def _has_namesake(self):
         """Without the label `cluster`, a namesake with quorum hides a cluster that has none."""

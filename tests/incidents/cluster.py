@@ -205,6 +205,12 @@ class Cluster:
         device = self.votes == 'device'
         return members > 0 and 2 * (members + (device and has_device)) > len(self.nodes) + device
 
+    def is_at_risk(self, node):
+        """It has quorum, a node is missing, and the next failure may cost the quorum."""
+        if not node.quorate or len(node.ring) == len(self.nodes):
+            return False
+        return self.votes == 'device' or len(node.ring) > 1 and not self._is_enough(len(node.ring) - 1, True)
+
     # --- the page ---
 
     def page(self, id):
@@ -256,8 +262,7 @@ class Cluster:
                 since = max(seen.quorate_since, seen.left.get(other.id, seen.quorate_since))
                 yield f'node_missing_seconds{{{_labels(other)}}}', self.now - since
         if node.quorate:
-            is_needed = len(node.ring) > 1 and not self._is_enough(len(node.ring) - 1, True)
-            yield 'quorum_at_risk', len(node.ring) < len(self.nodes) and (is_needed or self.votes == 'device')
+            yield 'quorum_at_risk', self.is_at_risk(node)
 
     def _resets(self, node):
         if node.resets:

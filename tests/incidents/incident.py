@@ -39,6 +39,8 @@ class Second:
     running: frozenset
     watched: frozenset  # the exporter runs
     is_split: bool
+    at_risk: frozenset
+    missed: frozenset  # pairs: a node with quorum, and one that is not in its ring
 
 
 class Incident:
@@ -115,7 +117,10 @@ class Incident:
         return Second(
             frozenset(node.id for node in nodes if node.quorate), frozenset(node.id for node in nodes if node.ring),
             frozenset(node.id for node in nodes if node.exporter),
-            any(one.quorate and other.quorate and not one.ring & other.ring for one in nodes for other in nodes))
+            any(one.quorate and other.quorate and not one.ring & other.ring for one in nodes for other in nodes),
+            frozenset(node.id for node in nodes if self.cluster.is_at_risk(node)),
+            frozenset((one.id, other.id) for one in nodes for other in nodes
+                      if one.quorate and other.id not in one.ring))
 
     def _scrape(self, instance, now, before):
         id = self.instances[instance]
@@ -178,6 +183,7 @@ def batch(seed, size, only=None, make_watch=usual_watch):
 
     `only` is the name of a story for all of them. A quarter more follow, whose nodes have agents.
     Those share no name, because the manual asks for the label `cluster` there.
+    Each of stories.RISKS follows once, in a cluster that can be at risk.
     """
     dice = random.Random(seed)
     watch = make_watch(seed, dice)
@@ -200,4 +206,8 @@ def batch(seed, size, only=None, make_watch=usual_watch):
         for incident in twins:
             incident.twins = twins
         incidents += twins
+    for number, story in enumerate([] if only else stories.RISKS, len(incidents)):
+        nodes, votes = dice.choice([shape for shape in SHAPES if 'two_node' not in shape])
+        cluster = Cluster(f'cluster{number}', {id: f'node{id}' for id in range(1, nodes + 1)}, votes, 1000 + number)
+        incidents.append(Incident(dice, watch, number, story, cluster, dice.random() < 0.5))
     return watch, incidents

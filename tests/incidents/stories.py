@@ -4,6 +4,8 @@
 Each story begins and ends with a whole cluster.
 """
 
+from cluster import JOIN_SECONDS
+
 WATCHDOG_SECONDS = 60
 PAUSE = (125, 160)  # between two nodes of planned work: a scrape and an evaluation show that all is well
 
@@ -47,6 +49,26 @@ def one_is_cut_off_then_all(dice, ids):
 def one_is_cut_off_then_the_others_lose_power(dice, ids):
     yield from [('cut', ids[-1]), dice.randint(10, 200), *_each('reset', ids[:-1]), 40 + _a_while(dice)]
     yield from [('heal', ids[-1]), *_boot(dice, ids[:-1])]
+
+
+def _no_vote_to_spare(dice, ids):
+    """The nodes that may be away, and another one."""
+    *away, other = dice.sample(ids, len(ids) // 2 + 1)
+    return away, other
+
+
+def some_are_away_and_another_is_briefly(dice, ids):
+    away, other = _no_vote_to_spare(dice, ids)
+    is_off = dice.random() < 0.6
+    yield from [*_each('reset' if is_off else 'stop', away), dice.randint(300, 500)]
+    yield from [('stop', other), dice.randint(10, 40), ('start', other), dice.randint(200, 400)]
+    yield from _boot(dice, away) if is_off else _each('start', away)
+
+
+def a_shaky_start_between_two_losses(dice, ids):
+    away, other = _no_vote_to_spare(dice, ids)
+    yield from [*_each('stop', [*away, other]), dice.randint(60, 240), ('start', other), JOIN_SECONDS + 15]
+    yield from [('stop', other), dice.randint(200, 300), *_each('start', [*away, other])]
 
 
 def all_are_fenced_and_one_boots_alone(dice, ids):
@@ -113,4 +135,5 @@ FAULTS = [one_is_cut_off, one_is_cut_off, one_is_cut_off_and_fenced, all_are_cut
           hasty_restarts_of_corosync]
 SPLITS = [one_is_cut_off, split_for_two_minutes, one_is_cut_off_and_fenced]
 SINGLE = [one_is_cut_off, all_are_cut_off, most_lose_power, prometheus_loses_the_cluster, split_for_two_minutes]
-ALL = PLANNED + FAULTS + SPLITS
+RISKS = [some_are_away_and_another_is_briefly, a_shaky_start_between_two_losses]
+ALL = PLANNED + FAULTS + SPLITS + RISKS

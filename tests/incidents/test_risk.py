@@ -1,0 +1,81 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""CorosyncQuorumAtRisk outlasts a short loss of quorum, but no loss makes it begin. It ends with the repair."""
+
+import importlib.util
+import shutil
+import sys
+import unittest
+from pathlib import Path
+
+if not (importlib.util.find_spec('yaml') and shutil.which('promtool')):
+    print('skipped: python3-yaml or promtool is not installed')
+    sys.exit(77)
+
+import evaluation
+import notifications
+from cluster import JOIN_SECONDS
+from incident import Scripted, Watch, each
+
+EXAMPLES = Path(__file__).resolve().parents[2] / 'deploy' / 'prometheus'
+
+
+class RiskTest(unittest.TestCase):
+    FILES = evaluation.FILES
+    INTERVAL = 15
+    ALERTS = 1  # for two nodes at risk
+
+    def alerts(self, stories, relabel=lambda name: name):
+        """(incident, its alerts) for each list of steps. Each has other times of its scrapes."""
+        watch = Watch(self.INTERVAL, 1500, range(0), self.INTERVAL)
+        incidents = [Scripted(watch, number, f'cluster{number}', steps) for number, steps in enumerate(stories)]
+        groups = evaluation.groups_of(EXAMPLES, self.FILES, ['QuorumAtRisk'])
+        firing = evaluation.firing(groups, [group['name'] for group in groups], watch, {
+            relabel(name): samples for one in incidents for name, samples in one.series().items()})
+        alerts = notifications.alerts_of(firing, watch, [])
+        return [(one, [alert for alert in alerts
+                       if alert.labels.get('cluster') == one.name or alert.labels.get('instance') in one.instances])
+                for one in incidents]
+
+    def assert_one_alert_until_the_last_step(self, stories, **how):
+        for incident, alerts in self.alerts(stories, **how):
+            with self.subTest(str(incident)):
+                self.assertEqual(len(alerts), self.ALERTS, [*map(str, alerts)])
+                for alert in alerts:
+                    self.assertIn(alert.start - min(incident.steps), range(120, 120 + 2 * self.INTERVAL))
+                    self.assertIn(alert.end - max(incident.steps), range(JOIN_SECONDS + 2 * self.INTERVAL))
+
+    def assert_silent(self, stories):
+        self.assertEqual([f'{incident}: {alert}' for incident, alerts in self.alerts(stories) for alert in alerts], [])
+
+    def test_it_outlasts_a_short_loss(self):
+        self.assert_one_alert_until_the_last_step(
+            [('stop', 3), before, ('stop', 2), away, ('start', 2), 300, ('start', 3)]
+            for before in (120 + 2 * self.INTERVAL, 400) for away in (10, 14, 30, 60, 100))
+
+    def test_it_outlasts_a_failed_scrape_if_the_scraped_series_are_relabelled(self):
+        """metric_relabel_configs do not apply to `up`."""
+        self.assert_one_alert_until_the_last_step(
+            [[('stop', 3), 300, *each([1, 2], 'stop_exporter'), self.INTERVAL, *each([1, 2], 'start_exporter'), 300,
+              ('start', 3)]], relabel=lambda name: name if name.startswith('up{') else name.replace('{', '{dc="a",'))
+
+    def test_it_does_not_begin_while_all_machines_are_off(self):
+        self.assert_silent([('stop', 3), seconds, *each([1, 2], 'reset')]
+                           for seconds in range(10, 120 - self.INTERVAL, 5))
+
+    def test_it_does_not_begin_after_a_shaky_start(self):
+        self.assert_silent([*each([2, 3], 'stop'), seconds, ('start', 2), JOIN_SECONDS + 15, ('stop', 2)]
+                           for seconds in (*range(60, 140, 5), 300))
+
+
+class EachMinuteTest(RiskTest):
+    INTERVAL = 60
+
+
+class BasicTest(RiskTest):
+    FILES = evaluation.BASIC
+    ALERTS = 2
+
+
+if __name__ == '__main__':
+    unittest.main()
