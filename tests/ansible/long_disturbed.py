@@ -6,6 +6,7 @@ Usage: long_disturbed.py [UNITTEST-ARGUMENT...]
 """
 
 import pathlib
+import re
 import sys
 
 sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / name) for name in ('harness', 'package')]
@@ -105,6 +106,28 @@ class DisturbedTest(PlaybookCase):
                                  disturb=('Write the targets', f'echo "# grüße" >>{self.monitor.path(CONFIG)}'))
         self.assertIn('# grüße', self.monitor.path(CONFIG).read_text())
         self.assertIn('has changed since the playbook read it', done.output)
+
+    def test_another_inventory_drops_no_cluster(self):
+        self.assertFalse(self.run_playbook('--limit=monitor').has_failed)
+        targets, other = self.monitor.path(f'{DIRECTORY}/targets.yml'), self.work / 'other'
+        production = targets.read_text()
+        self.addCleanup(targets.write_text, production)
+        other.write_text('[corosync]\nb1 ansible_host=127.0.0.1 corosync_exporter_cluster=b\n')
+        self.assert_changes(['monitor'], '--limit=monitor', '-i', other)
+        self.wait_for_prometheus('targets', '127.0.0.1:10056')
+        both = targets.read_text()
+        self.assertIn('production', both)
+
+        self.assert_stops('cluster b: 127.0.0.1:10056.*-i a -i b', corosync_exporter_flags=['--log.level=error'])
+
+        targets.write_text(re.sub(r'- targets: .*127.0.0.1.*\n.*\n', '', both))
+        self.assertFalse(self.run_playbook('--limit=monitor').has_failed)
+        self.assertEqual(targets.read_text(), production)
+
+        (self.work / 'both').write_text(both)
+        done = self.run_playbook('--limit=monitor',
+                                 disturb=('Remember that all is checked', f'cp {self.work}/both {targets}'))
+        self.assertEqual((done.has_failed, targets.read_text()), (True, both), 'another run has written it meanwhile')
 
     def test_the_own_targets_of_the_user_stay(self):
         self.monitor.run('sh', '-c', f'mkdir -p {DIRECTORY} && echo [] >{DIRECTORY}/targets.yml')

@@ -4,6 +4,10 @@
   ansible.builtin.include_tasks: preflight.yml
   when: _corosync_prometheus_checked is not defined
 
+# While the nodes were installed, a run with another inventory may have written its targets.
+- name: Check the targets again
+  ansible.builtin.import_tasks: check_targets.yml
+
 - name: Create the directory for the rules and the targets
   ansible.builtin.file:
     path: "{{ _corosync_prometheus_directory }}"
@@ -14,7 +18,7 @@
 - name: Write the targets
   ansible.builtin.template:
     src: targets.yml.j2
-    dest: "{{ _corosync_prometheus_directory }}/targets.yml"
+    dest: "{{ _corosync_prometheus_targets_file }}"
     mode: "0644"
   notify: Check and reload Prometheus
 

@@ -50,6 +50,9 @@
       {{ _corosync_prometheus_foreign.stdout_lines | join(', ') }}. Move them elsewhere.
   when: _corosync_prometheus_foreign.stdout | length > 0
 
+- name: Check that no cluster leaves the targets
+  ansible.builtin.import_tasks: check_targets.yml
+
 - name: Read corosync_prometheus_config_file
   ansible.builtin.slurp:
     src: "{{ corosync_prometheus_config_file }}"

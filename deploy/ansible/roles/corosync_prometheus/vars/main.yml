@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 ---
 _corosync_prometheus_directory: "{{ corosync_prometheus_config_file | dirname }}/corosync"
+_corosync_prometheus_targets_file: "{{ _corosync_prometheus_directory }}/targets.yml"
 _corosync_prometheus_reloaded: "{{ _corosync_prometheus_directory }}/.reloaded"  # has the time of the last reload
 _corosync_prometheus_rule_files: [corosync.recording.rules.yml, corosync.alerts.rules.yml]
 _corosync_prometheus_loaded_files: "{{ _corosync_prometheus_loaded.stdout | default('') | regex_findall('(?m)^Checking (.*)') }}"

@@ -1,0 +1,60 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Finds the clusters that a new targets.yml would take out of the monitoring. No alert could report that."""
+
+import collections
+from typing import Any
+
+import yaml
+
+
+def dropped(old: str, new: str) -> dict[str, Any]:
+    """Returns a line for each cluster that only the text `old` has, with the targets that leave; or else a problem."""
+    try:
+        before = _clusters(old)
+    except ValueError as error:
+        return {'lines': [], 'problem': str(error)}
+    after = _clusters(new)
+    staying = set[str]().union(*after.values())
+    lines = []
+    for label, targets in sorted(before.items()):
+        leaving = targets - staying
+        if label:
+            # If most targets stay, the cluster has a new label. If few do, these nodes have moved to another one.
+            is_dropped = label not in after and 2 * len(leaving) >= len(targets)
+        else:
+            is_dropped = leaving == targets
+        if is_dropped:
+            name = f'cluster {label}' if label else 'without the label cluster'
+            lines.append(f"{name}: {', '.join(sorted(leaving))}")
+    return {'lines': lines, 'problem': ''}
+
+
+def _clusters(text: str) -> dict[str, set[str]]:
+    """The targets for each value of the label `cluster`, which is empty if they have none."""
+    try:
+        groups = yaml.load(str(text), yaml.BaseLoader) or []  # as for Prometheus, each value is a text
+    except yaml.YAMLError as error:
+        mark = getattr(error, 'problem_mark', None)
+        raise ValueError((f'line {mark.line + 1}' if mark else 'it') + ' is no valid YAML') from None
+    if not isinstance(groups, list):
+        raise ValueError('it is no list of targets')
+    clusters = collections.defaultdict(set)
+    for number, group in enumerate(groups, 1):
+        if not _is_group(group):
+            raise ValueError(f'entry {number} is no list of targets with their labels')
+        for target in group.get('targets') or []:
+            clusters[(group.get('labels') or {}).get('cluster', '')].add(target)
+    return clusters
+
+
+def _is_group(group: Any) -> bool:
+    if not isinstance(group, dict):
+        return False
+    targets, labels = group.get('targets') or [], group.get('labels') or {}
+    return (isinstance(targets, list) and isinstance(labels, dict)
+            and all(isinstance(value, str) for value in (*targets, *labels.values())))
+
+
+class FilterModule:
+    def filters(self) -> dict[str, Any]:
+        return {'corosync_prometheus_dropped': dropped}
