@@ -58,7 +58,10 @@ Html timeline_card(const Status& status) {
     html << "<details><summary>" << count - entries_in_sight << " earlier</summary><ol>" << older
          << "</ol></details>";
   }
-  html << "<p class='begun'>" << (count == 0 ? "Nothing yet. " : "");
+  html << "<p class='begun'>"
+       << (count == 0 ? "Nothing yet. "
+                      : "The times of the quorum and the members are exact, but those of links, "
+                        "tokens and pauses can be one poll late (5 s by default). ");
   if (is_full(status)) {
     html << "This list is full. The " << (history_of(status) != nullptr ? "report" : "log")
          << " has the older events. ";

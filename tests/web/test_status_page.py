@@ -67,6 +67,7 @@ class StatusPageTest(PageCase):
         self.assertAlmostEqual(float(lasted[1]), exporter.status()['quorum_lost_seconds'],
                                delta=0.01)
         self.assertIn('Quorum regained after', told)
+        self.assertIn('links, tokens and pauses can be one poll late', told)
         begun = self.browser.text('.begun time')
         self.assertIn(f'Quorum losses seen since {begun}\n1\n', self.browser.text('.facts'))
         self.assertIn(f'joins and leaves since {begun}', self.browser.text('.nodes'))
