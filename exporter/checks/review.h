@@ -16,6 +16,7 @@ namespace corosync_exporter::checks {
 
 [[nodiscard]] std::string_view name_of(Severity severity);
 
+// What a check has found in the configuration, with its advice.
 struct Finding {
   std::string_view check{};
   Severity severity{};

@@ -29,7 +29,8 @@ class Writer {
 
   // This file stays as it is, and does not count for the limits.
   void leave_alone(Segment segment) { unread_.insert(segment.number); }
-  // For the head of new files.
+  // For the head of new files: their first entries repeat the resets and the setup, so that older
+  // files can be removed.
   void remember(const model::RecordEntry& entry);
 
   // Writes and syncs the first entries, as many as fit into one file, and returns their number.

@@ -3,6 +3,8 @@
 // run time, so it also starts with the libraries of 2.4. It calls all other functions directly.
 //
 // That a library has a function does not mean that corosync knows its request: see generation.h.
+// The libraries of 2.4 cannot read the statistics of corosync 3. These are then absent, and the
+// membership is settled only just after a new verdict.
 //
 // Threads: any.
 #pragma once

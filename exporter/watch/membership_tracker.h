@@ -7,6 +7,7 @@
 //
 // Corosync sends a join before its node list, and a node list before its verdict. But a client may
 // read them in another order, so they are collected first and put in order afterwards.
+// Each node list counts as a notification of both services.
 //
 // Pure.
 #pragma once

@@ -18,7 +18,7 @@ _HEAD = '''\
 # Which alerts fire for which fault
 
 The table lists the notifications that the usual faults cause, without the prefix `Corosync`. Each number is the time from the fault to the notification, [in seconds](alert-time.md).
-Yours may differ by a scrape and an evaluation. Other alerts may fire, too, but Alertmanager inhibits them, or they have only the severity `info`.
+Yours may differ by a scrape and an evaluation. Other alerts may fire, too, but Alertmanager inhibits them, or they have only the severity `info`. [The runbook](runbook.md) lists all alerts.
 
 Unless a row says otherwise, a cluster has three nodes and the default `token`, and Prometheus reaches it over a separate network.
 
