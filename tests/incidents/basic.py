@@ -77,7 +77,7 @@ class BasicJudge(Judge):
             spans = [span for span in self._faults_of(alert) if span.start <= alert.end]
             was_paused = self._is_paused(alert.end - 240, alert.end)  # Alertmanager ends what it no longer gets
             for span in spans:
-                if span.start <= alert.start < alert.end < span.end:
+                if span.start + 30 <= alert.start < alert.end < span.end:  # a sooner one reports an earlier loss
                     if not self._has_vanished(alert) and not (was_paused and len(watch.pause) > 60):
                         yield f'{alert} ends during {span}'
             for span in spans[-1:]:
