@@ -59,7 +59,7 @@ class ComparisonTest(unittest.TestCase):
 
     def test_an_edited_file_reads_like_a_clean_one(self):
         for old in ('\ufeff' + text(**{'1': 'pq'}).replace('\n', '\r\n'),
-                    '- labels:\n    cluster: 1  # one\n  targets:\n    - p:1\n    - q:1'):
+                    '- labels:\n    cluster: 1\t# one\n  targets:\n    - p:1\n    - q:1'):
             self.assert_dropped(old, text(**{'1': 'r'}))
             self.assert_dropped(old, text(b='r'), 'cluster 1: p:1, q:1')
 
@@ -86,7 +86,7 @@ class TasksTest(unittest.TestCase):
 
         alone, both = run(), run('-i', work / 'a')
         self.assertTrue(alone.has_failed, alone.output)
-        self.assertRegex(alone.output, 'cluster a: a1:10056, a2:10056.*-i a -i b.*delete their entries')
+        self.assertRegex(alone.output, 'cluster a: a1:10056, a2:10056.*delete their entries.*-i a -i b')
         self.assertFalse(both.has_failed, both.output)
 
 

@@ -25,9 +25,9 @@ class RiskTest(unittest.TestCase):
     INTERVAL = 15
     ALERTS = 1  # for two nodes at risk
 
-    def alerts(self, stories, relabel=lambda name: name):
+    def alerts(self, stories, relabel=lambda name: name, pause=range(0)):
         """(incident, its alerts) for each list of steps. Each has other times of its scrapes."""
-        watch = Watch(self.INTERVAL, 1500, range(0), self.INTERVAL)
+        watch = Watch(self.INTERVAL, 1500, pause, self.INTERVAL)
         incidents = [Scripted(watch, number, f'cluster{number}', steps) for number, steps in enumerate(stories)]
         groups = evaluation.groups_of(EXAMPLES, self.FILES, ['QuorumAtRisk'])
         firing = evaluation.firing(groups, [group['name'] for group in groups], watch, {
@@ -45,8 +45,9 @@ class RiskTest(unittest.TestCase):
                     self.assertIn(alert.start - min(incident.steps), range(120, 120 + 2 * self.INTERVAL))
                     self.assertIn(alert.end - max(incident.steps), range(JOIN_SECONDS + 2 * self.INTERVAL))
 
-    def assert_silent(self, stories):
-        self.assertEqual([f'{incident}: {alert}' for incident, alerts in self.alerts(stories) for alert in alerts], [])
+    def assert_silent(self, stories, **how):
+        self.assertEqual([f'{incident}: {alert}' for incident, alerts in self.alerts(stories, **how)
+                          for alert in alerts], [])
 
     def test_it_outlasts_a_short_loss(self):
         self.assert_one_alert_until_the_last_step(
@@ -58,6 +59,23 @@ class RiskTest(unittest.TestCase):
         self.assert_one_alert_until_the_last_step(
             [[('stop', 3), 300, *each([1, 2], 'stop_exporter'), self.INTERVAL, *each([1, 2], 'start_exporter'), 300,
               ('start', 3)]], relabel=lambda name: name if name.startswith('up{') else name.replace('{', '{dc="a",'))
+
+    def test_it_fires_although_scrapes_fail_again_and_again(self):
+        def flapping(failed):
+            return [*each([1, 2], 'stop_exporter'), failed * self.INTERVAL, *each([1, 2], 'start_exporter'),
+                    self.INTERVAL] * 50
+
+        for incident, alerts in self.alerts([('stop', 3), *flapping(failed)]
+                                            for failed in range(1, 1 + max(1, 45 // self.INTERVAL))):
+            due = min(incident.steps) + 240 + 5 * self.INTERVAL  # the fourth scrape works, and an evaluation follows
+            self.assertEqual([(alert.start <= due, alert.end) for alert in alerts],
+                             [(True, float('inf'))] * self.ALERTS, [*map(str, alerts)])
+
+    def test_it_does_not_begin_if_the_series_end_while_prometheus_restarts(self):
+        """Nothing marks them as stale then."""
+        steps = [('stop', 3), 40, *each([1, 2], 'stop', 'stop_exporter')]
+        first = min(Scripted(Watch(self.INTERVAL, 0, range(0), self.INTERVAL), 0, '', steps).steps)
+        self.assert_silent([steps], pause=range(first + 35, first + 95))
 
     def test_it_does_not_begin_while_all_machines_are_off(self):
         self.assert_silent([('stop', 3), seconds, *each([1, 2], 'reset')]

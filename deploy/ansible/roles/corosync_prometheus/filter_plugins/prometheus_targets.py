@@ -32,10 +32,11 @@ def dropped(old: str, new: str) -> dict[str, Any]:
 def _clusters(text: str) -> dict[str, set[str]]:
     """The targets for each value of the label `cluster`, which is empty if they have none."""
     try:
-        groups = yaml.load(str(text), yaml.BaseLoader) or []  # as for Prometheus, each value is a text
+        # As for Prometheus, each value is a text, and a tab may stand for a space.
+        groups = yaml.load(text.replace('\t', ' '), yaml.BaseLoader) or []
     except yaml.YAMLError as error:
         mark = getattr(error, 'problem_mark', None)
-        raise ValueError((f'line {mark.line + 1}' if mark else 'it') + ' is no valid YAML') from None
+        raise ValueError((f'line {mark.line + 1}' if mark else 'it') + ' is no valid YAML in UTF-8') from None
     if not isinstance(groups, list):
         raise ValueError('it is no list of targets')
     clusters = collections.defaultdict(set)

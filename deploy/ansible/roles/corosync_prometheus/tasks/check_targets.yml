@@ -29,7 +29,7 @@
     msg: >-
       The inventory lacks these targets of {{ _corosync_prometheus_targets_file }}, so you would get no more alerts for them:
       {{ _corosync_prometheus_dropped.lines | join('; ') }}.
-      To keep them, give all inventories, as in -i a -i b. Ansible merges these, so each host needs its own name,
-      and [corosync:vars] applies to all of them.
-      If the targets are retired, or have new addresses, delete their entries from that file, but keep its first line.
+      If they are retired, or only get another address or port, delete their entries from that file, each with its labels.
+      Keep its first line. Otherwise give all inventories, as in -i a -i b. Ansible merges their hosts and groups,
+      so give each host its own name, and set corosync_exporter_cluster for the hosts, not in [corosync:vars].
   when: _corosync_prometheus_dropped.lines | length > 0
