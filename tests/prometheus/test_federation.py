@@ -52,8 +52,13 @@ class FederationTest(unittest.TestCase):
                 ['prometheus', f'--config.file={work}/prometheus.yml', f'--storage.tsdb.path={work}/data',
                  '--web.listen-address=127.0.0.1:0'], stderr=log))
         self.addCleanup(process.kill)
-        return wait_until(lambda: re.search(r'(?s)"Listening on".*? address=(\S+)\s.*Server is ready',
-                                            (work / 'log').read_text()), SECONDS, 'Prometheus is ready')[1]
+
+        def address_once_ready():
+            text = (work / 'log').read_text()  # two goroutines write these lines, in either order
+            self.assertIn('Server is ready', text)
+            return re.search(r'"Listening on" address=(\S+)\s', text) or self.fail(text)
+
+        return wait_until(address_once_ready, SECONDS, 'Prometheus is ready')[1]
 
     def test_the_quorum_of_a_cluster_ends_with_its_corosync(self):
         node = self.enterContext(http.server.ThreadingHTTPServer(('127.0.0.1', 0), Exporter))
