@@ -54,14 +54,20 @@ class ComparisonTest(unittest.TestCase):
         self.assert_dropped(text(a='pqr'), text(a='stu'))
 
     def test_a_file_without_targets_loses_none(self):
-        for old in ('', HEADER, '[]', '- targets: []\n  labels: {cluster: a}\n', '- labels: {cluster: a}\n'):
+        for old in ('', HEADER, '[]', '- targets: []\n  labels: {cluster: a}\n', '- labels: {cluster: a}\n',
+                    'null', '- targets: ~'):
             self.assert_dropped(old, text(b='r'))
 
     def test_an_edited_file_reads_like_a_clean_one(self):
         for old in ('\ufeff' + text(**{'1': 'pq'}).replace('\n', '\r\n'),
-                    '- labels:\n    cluster: 1\t# one\n  targets:\n    - p:1\n    - q:1'):
+                    '- labels:\n    cluster: 1\t# one\n  targets:\n    - p:1\n    - q:1',
+                    '- {targets: [p:1], labels: &all {cluster: 1, rack: ~}}\n- {targets: [q:1], labels: {<<: *all}}'):
             self.assert_dropped(old, text(**{'1': 'r'}))
             self.assert_dropped(old, text(b='r'), 'cluster 1: p:1, q:1')
+
+    def test_null_is_no_label(self):
+        self.assert_dropped('- {targets: [p:1], labels: null}\n- {targets: [q:1], labels: {cluster: ~}}', text(b='r'),
+                            'without the label cluster: p:1, q:1')
 
     def test_a_damaged_file_is_not_taken_for_an_empty_one(self):
         for old, problem in ((text(a='pq').replace('- targets: ["p:1"]\n', ''), 'line 3 is no valid YAML'),

@@ -7,6 +7,13 @@ from typing import Any
 import yaml
 
 
+class _Loader(yaml.SafeLoader):
+    """As for Prometheus, each value but null is a text, and `<<` merges."""
+
+    yaml_implicit_resolvers = {first: [(tag, form) for tag, form in resolvers if tag.endswith((':null', ':merge'))]
+                               for first, resolvers in yaml.SafeLoader.yaml_implicit_resolvers.items()}
+
+
 def dropped(old: str, new: str) -> dict[str, Any]:
     """Returns a line for each cluster that only the text `old` has, with the targets that leave; or else a problem."""
     try:
@@ -32,8 +39,8 @@ def dropped(old: str, new: str) -> dict[str, Any]:
 def _clusters(text: str) -> dict[str, set[str]]:
     """The targets for each value of the label `cluster`, which is empty if they have none."""
     try:
-        # As for Prometheus, each value is a text, and a tab may stand for a space.
-        groups = yaml.load(text.replace('\t', ' '), yaml.BaseLoader) or []
+        # As for Prometheus, a tab may stand for a space.
+        groups = yaml.load(text.replace('\t', ' '), _Loader) or []
     except yaml.YAMLError as error:
         mark = getattr(error, 'problem_mark', None)
         raise ValueError((f'line {mark.line + 1}' if mark else 'it') + ' is no valid YAML in UTF-8') from None
@@ -44,7 +51,7 @@ def _clusters(text: str) -> dict[str, set[str]]:
         if not _is_group(group):
             raise ValueError(f'entry {number} is no list of targets with their labels')
         for target in group.get('targets') or []:
-            clusters[(group.get('labels') or {}).get('cluster', '')].add(target)
+            clusters[(group.get('labels') or {}).get('cluster') or ''].add(target)
     return clusters
 
 
@@ -53,7 +60,8 @@ def _is_group(group: Any) -> bool:
         return False
     targets, labels = group.get('targets') or [], group.get('labels') or {}
     return (isinstance(targets, list) and isinstance(labels, dict)
-            and all(isinstance(value, str) for value in (*targets, *labels.values())))
+            and all(isinstance(target, str) for target in targets)
+            and all(value is None or isinstance(value, str) for value in labels.values()))
 
 
 class FilterModule:
