@@ -20,9 +20,15 @@ from incident import Scripted, Watch, each
 EXAMPLES = Path(__file__).resolve().parents[2] / 'deploy' / 'prometheus'
 
 
+def unseen(seconds):
+    """Steps in which the scrapes of the nodes 1 and 2 fail."""
+    return [*each([1, 2], 'stop_exporter'), seconds, *each([1, 2], 'start_exporter')]
+
+
 class RiskTest(unittest.TestCase):
     FILES = evaluation.FILES
     INTERVAL = 15
+    LASTING = 105  # a loss does not end a risk of that many seconds, so the alert may then begin
     ALERTS = 1  # for two nodes at risk
 
     def alerts(self, stories, relabel=lambda name: name, pause=range(0)):
@@ -57,19 +63,34 @@ class RiskTest(unittest.TestCase):
     def test_it_outlasts_a_failed_scrape_if_the_scraped_series_are_relabelled(self):
         """metric_relabel_configs do not apply to `up`."""
         self.assert_one_alert_until_the_last_step(
-            [[('stop', 3), 300, *each([1, 2], 'stop_exporter'), self.INTERVAL, *each([1, 2], 'start_exporter'), 300,
-              ('start', 3)]], relabel=lambda name: name if name.startswith('up{') else name.replace('{', '{dc="a",'))
+            [[('stop', 3), 300, *unseen(self.INTERVAL), 300, ('start', 3)]],
+            relabel=lambda name: name if name.startswith('up{') else name.replace('{', '{dc="a",'))
+
+    def gaps(self, *seconds):
+        """Those that are whole scrapes, and leave at most 135 s between two samples."""
+        return [gap for gap in seconds if gap % self.INTERVAL == 0 and gap + self.INTERVAL <= 135]
+
+    def test_it_outlasts_one_outage_of_the_scrapes_after_another(self):
+        self.assert_one_alert_until_the_last_step(
+            [('stop', 3), 300, *unseen(gap), between, *unseen(gap), 200, ('start', 3)]
+            for gap in self.gaps(60, 120) for between in (self.INTERVAL, 60, 90))
 
     def test_it_fires_although_scrapes_fail_again_and_again(self):
-        def flapping(failed):
-            return [*each([1, 2], 'stop_exporter'), failed * self.INTERVAL, *each([1, 2], 'start_exporter'),
-                    self.INTERVAL] * 50
+        gaps = self.gaps(10, 15, 25, 45, 60, 75, 120)
+        stories = ([('stop', 3), *[*unseen(gap), self.INTERVAL] * 100] for gap in gaps)
+        for gap, (incident, alerts) in zip(gaps, self.alerts(stories), strict=True):
+            with self.subTest(gap=gap):
+                # Up to one gap passes before the first sample, and one before the sample that shows a lasting risk.
+                due = min(incident.steps) + 240 + 2 * (gap + self.INTERVAL)
+                self.assertEqual([(alert.start <= due, alert.end) for alert in alerts],
+                                 [(True, float('inf'))] * self.ALERTS, [*map(str, alerts)])
 
-        for incident, alerts in self.alerts([('stop', 3), *flapping(failed)]
-                                            for failed in range(1, 1 + max(1, 45 // self.INTERVAL))):
-            due = min(incident.steps) + 240 + 5 * self.INTERVAL  # the fourth scrape works, and an evaluation follows
-            self.assertEqual([(alert.start <= due, alert.end) for alert in alerts],
-                             [(True, float('inf'))] * self.ALERTS, [*map(str, alerts)])
+    def test_it_ends_with_a_repair_that_only_one_scrape_shows(self):
+        """As in a rolling reboot."""
+        for incident, alerts in self.alerts([('stop', 3), seconds, ('start', 3), JOIN_SECONDS + self.INTERVAL,
+                                             *each([1, 2], 'stop_exporter')] for seconds in (300, 305, 310)):
+            self.assertEqual([alert.end <= max(incident.steps) + self.INTERVAL for alert in alerts],
+                             [True] * self.ALERTS, [*map(str, alerts)])
 
     def test_it_does_not_begin_if_the_series_end_while_prometheus_restarts(self):
         """Nothing marks them as stale then."""
@@ -79,20 +100,30 @@ class RiskTest(unittest.TestCase):
 
     def test_it_does_not_begin_while_all_machines_are_off(self):
         self.assert_silent([('stop', 3), seconds, *each([1, 2], 'reset')]
-                           for seconds in range(10, 120 - self.INTERVAL, 5))
+                           for seconds in range(10, self.LASTING, 5))
 
     def test_it_does_not_begin_after_a_shaky_start(self):
         self.assert_silent([*each([2, 3], 'stop'), seconds, ('start', 2), JOIN_SECONDS + 15, ('stop', 2)]
                            for seconds in (*range(60, 140, 5), 300))
 
+    def test_a_moment_of_risk_long_before_a_shaky_start_does_not_count(self):
+        self.assert_silent([('stop', 3), 20, ('stop', 2), seconds, ('start', 2), JOIN_SECONDS + 15, ('stop', 2)]
+                           for seconds in range(180, 260, 10))
+
 
 class EachMinuteTest(RiskTest):
     INTERVAL = 60
+    LASTING = 60
 
 
 class BasicTest(RiskTest):
     FILES = evaluation.BASIC
     ALERTS = 2
+
+
+class BasicFastTest(BasicTest):
+    INTERVAL = 5  # shorter than the step of the rule's subquery
+    LASTING = 90  # a sample counts until the next step
 
 
 if __name__ == '__main__':
