@@ -59,7 +59,7 @@ class ComparisonTest(unittest.TestCase):
             self.assert_dropped(old, text(b='r'))
 
     def test_an_edited_file_reads_like_a_clean_one(self):
-        for old in ('\ufeff' + text(**{'1': 'pq'}).replace('\n', '\r\n'),
+        for old in ('\ufeff' + text(**{'1': 'pq'}).replace('\n', '\r\n'), text(**{'1': 'pq'}) + '---\n',
                     '- labels:\n    cluster: 1\t# one\n  targets:\n    - p:1\n    - q:1',
                     '- {targets: [p:1], labels: &all {cluster: 1, rack: ~}}\n- {targets: [q:1], labels: {<<: *all}}'):
             self.assert_dropped(old, text(**{'1': 'r'}))

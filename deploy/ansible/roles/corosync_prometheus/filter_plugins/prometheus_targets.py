@@ -40,10 +40,11 @@ def _clusters(text: str) -> dict[str, set[str]]:
     """The targets for each value of the label `cluster`, which is empty if they have none."""
     try:
         # As for Prometheus, a tab may stand for a space.
-        groups = yaml.load(text.replace('\t', ' '), _Loader) or []
+        documents = list(yaml.load_all(text.replace('\t', ' '), _Loader))
     except yaml.YAMLError as error:
         mark = getattr(error, 'problem_mark', None)
         raise ValueError((f'line {mark.line + 1}' if mark else 'it') + ' is no valid YAML in UTF-8') from None
+    groups = next(iter(documents), None) or []  # Prometheus reads only the first
     if not isinstance(groups, list):
         raise ValueError('it is no list of targets')
     clusters = collections.defaultdict(set)
