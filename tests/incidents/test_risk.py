@@ -76,12 +76,14 @@ class RiskTest(unittest.TestCase):
             for gap in self.gaps(60, 120) for between in (self.INTERVAL, 60, 90))
 
     def test_it_fires_although_scrapes_fail_again_and_again(self):
-        gaps = self.gaps(10, 15, 25, 45, 60, 75, 120)
+        gaps = self.gaps(10, 15, 25, 30, 45, 60, 75, 120)
         stories = ([('stop', 3), *[*unseen(gap), self.INTERVAL] * 100] for gap in gaps)
         for gap, (incident, alerts) in zip(gaps, self.alerts(stories), strict=True):
             with self.subTest(gap=gap):
                 # Up to one gap passes before the first sample, and one before the sample that shows a lasting risk.
                 due = min(incident.steps) + 240 + 2 * (gap + self.INTERVAL)
+                if gap <= 3 * self.INTERVAL:  # the fourth scrape works, and an evaluation follows
+                    due = min(due, min(incident.steps) + 240 + 5 * self.INTERVAL)
                 self.assertEqual([(alert.start <= due, alert.end) for alert in alerts],
                                  [(True, float('inf'))] * self.ALERTS, [*map(str, alerts)])
 
