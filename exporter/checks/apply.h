@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // How to put a change into force: all advice to reload or to restart, and its cautions.
 //
-// Our model of corosync has holes, and after a restart there may be no way back. So a restart
-// always begins with corosync's own test of the file, and a reload is never promised to be enough.
+// Our model of corosync has holes, and after a restart there may be no way back. So each reload
+// and each restart begins with corosync's own test of the file, and a reload is never promised to
+// be enough.
 //
 // Pure.
 #pragma once

@@ -17,7 +17,7 @@ constexpr auto table = std::to_array<Check>({
               "line, a name without a fitting address, or a conflict between options, usually with "
               "[a quorum device](runbook.md#devices). A reload with such a conflict can end "
               "corosync-qdevice, and so the quorum. If that has happened, undo the change, "
-              "reload, and start corosync-qdevice.",
+              "[test the file, reload](runbook.md#changes), and start corosync-qdevice.",
      .remedy =
          "[Correct the file](runbook.md#changes) or the name as the finding advises, and keep "
          "corosync running until then. Meanwhile no finding advises a reload or a restart. If the "
@@ -30,7 +30,9 @@ constexpr auto table = std::to_array<Check>({
               "perhaps stay alone. [The file differs from the running "
               "configuration](corosync-conf.md), or a name in it has another address now.",
      .remedy = "Undo or [apply the change](runbook.md#changes) as the finding advises. The finding "
-               "names the checks that the file would fail, and says if you must correct it first.",
+               "names the checks that the file would fail, and says if you must correct it first. "
+               "Do not reload a file that lacks the id or the address of a member, because that "
+               "cuts the member off.",
      .source = "`remove_ro_entries` in corosync's `exec/cfg.c`"},
     {.name = "node_listed_twice",
      .severity = Severity::warning,
@@ -157,11 +159,15 @@ constexpr auto table = std::to_array<Check>({
     {.name = "device_does_not_fit",
      .severity = Severity::info,
      .find = device_does_not_fit,
-     .finds = "The algorithm of the quorum device does not fit the cluster. `ffsplit` is meant for "
+     .finds = "The quorum device cannot vote with its `host` or `algorithm`, or the algorithm does "
+              "not fit the cluster. `host` must be only a name or an address, without a port or a "
+              "comment; `corosync -t` does not check that. `2nodelms` needs two nodes. `ffsplit` "
+              "is meant for "
               "an even number of nodes, and corosync-qdevice runs it only if the device and each "
               "node have exactly one vote. With `lms`, the device must have one vote less than all "
               "nodes together. If it has fewer, two parts may both have quorum after a restart.",
-     .remedy = "[Change the file](runbook.md#changes) as the finding advises, so that the votes "
+     .remedy = "[Change the file](runbook.md#changes) as the finding advises, so that the device "
+               "can vote, and the votes "
                "fit the algorithm. Do not switch to `lms` for an odd number of nodes, because then "
                "no node may fail while qnetd is down.",
      .source = "corosync-qdevice(8)"},

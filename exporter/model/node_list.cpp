@@ -145,6 +145,34 @@ std::optional<LoopbackLink> first_loopback(const std::vector<ListedNode>& nodes,
   return std::nullopt;
 }
 
+bool keeps_a_link(const View& view, const ListedNode& loaded, const ListedNode& entry) {
+  return loaded.links.empty() || std::ranges::any_of(loaded.links, [&](const ListedLink& link) {
+           const auto next = std::ranges::find(entry.links, link.number, &ListedLink::number);
+           return next != entry.links.end() &&
+                  (next->configured == link.configured ||
+                   is_equal_host(address_of(*next), address_of(view, loaded, link)));
+         });
+}
+
+// The loaded list is unknown after a rejected reload, and may lack the ids that corosync has made.
+bool has_entry_for(const View& view, const std::vector<ListedNode>& file, NodeId id,
+                   const Node& member) {
+  const std::vector<ListedNode>& list = view.running_configuration()->nodes;
+  const auto loaded = std::ranges::find(list, std::optional{id}, &ListedNode::id);
+  const auto is_its = [&](const ListedLink& link) {
+    return std::ranges::contains(member.addresses, address_of(link));
+  };
+  return std::ranges::any_of(file, [&](const ListedNode& entry) {
+    if (entry.id.value_or(id) != id) {
+      return false;
+    }
+    if (loaded != list.end()) {
+      return keeps_a_link(view, *loaded, entry);
+    }
+    return entry.id ? !entry.links.empty() : std::ranges::any_of(entry.links, is_its);
+  });
+}
+
 }  // namespace
 
 std::optional<ListedTwice> find_listed_twice(const std::vector<ListedNode>& nodes) {
@@ -212,6 +240,19 @@ std::optional<LoopbackLink> loopback_link(const View& view) {
   }
   return first_loopback(running->nodes, [&](const ListedNode& node, const ListedLink& link) {
     return address_of(view, node, link);
+  });
+}
+
+bool file_lacks_a_member(const View& view) {
+  const NextStart* const next = view.next_start();
+  const RunningConfiguration* const running = view.running_configuration();
+  if (next == nullptr || !next->is_parsed || running == nullptr ||
+      (next->nodes.empty() && running->nodes.empty())) {
+    return false;
+  }
+  return std::ranges::any_of(view.state().nodes, [&](const auto& known) {
+    const auto& [id, node] = known;
+    return view.member(id) == true && !has_entry_for(view, next->nodes, id, node);
   });
 }
 

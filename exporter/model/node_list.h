@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Mistakes in the node list that corosync accepts: entries that share what must be unique, and
-// loopback addresses.
+// Mistakes in the node list that corosync accepts: entries that share what must be unique, loopback
+// addresses, and members without their entry.
 //
 // Pure. No name is resolved: the addresses of names are those that corosync reports.
 #pragma once
@@ -45,5 +45,9 @@ struct LoopbackLink {
 [[nodiscard]] std::optional<LoopbackLink> loopback_link(const std::vector<ListedNode>& nodes);
 // The same for the loaded list, with the addresses that knet has.
 [[nodiscard]] std::optional<LoopbackLink> loopback_link(const View& view);
+
+// Whether corosync.conf has no entry with a member's id and one of its present addresses. False if
+// the file or the members are unknown, and in a cluster without a node list.
+[[nodiscard]] bool file_lacks_a_member(const View& view);
 
 }  // namespace corosync_exporter::model

@@ -80,6 +80,13 @@ class EditsTest(lone_corosync.LoneCase):
         with self.running(conf(2, device=device())):
             self.assert_verdict(conf(2, device=device(), votes={2: 2}), APPLY, 'device_does_not_fit')
 
+    def test_a_host_or_an_algorithm_with_which_the_device_cannot_vote_is_named(self):
+        with self.running(conf(2, device=device())):
+            for net in ({'host': '10.77.0.100:5403'}, {'host': '10.77.0.100 # arbiter'}, {'algorithm': 'fsplit'}):
+                said = self.assert_verdict(conf(2, device=device(**net)), APPLY, 'device_does_not_fit')
+                self.assertIn(f'cannot vote, because its {min(net)} ', said)
+            self.assert_verdict(conf(2, device=device(host='fd00::100', algorithm='2nodelms')), APPLY)
+
     def test_the_settings_of_the_device_need_more_than_a_reload(self):
         with self.running(conf(2, device=device())):
             for edited, needs_more in ((device(host='10.77.0.101'), True), (device(algorithm='lms'), True),
@@ -88,6 +95,7 @@ class EditsTest(lone_corosync.LoneCase):
                 with self.subTest(edited):
                     said = self.assert_verdict(conf(2, device=edited), APPLY)
                     self.assertEqual(FOR_THE_DEVICE in said, needs_more, said)
+                    self.assertEqual(said.endswith('"Devices" in the runbook.'), needs_more, said)
 
             for totem, caution in (({'token': 2000}, 'Then reload once more'),
                                    ({'crypto_cipher': 'aes128'}, 'With Pacemaker, do not reload')):

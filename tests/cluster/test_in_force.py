@@ -381,7 +381,7 @@ class TwoNodesTest(FileCase):
         early = self.start_connected_exporter(1)
         text = self.lab.conf(quorum={'two_node': 1, 'wait_for_all': 0})
         self.write(1, text)
-        self.assertRegex(self.finding(early, 'restart_changes'), 'reload it .* only if this finding stays.* restart')
+        self.assertRegex(self.finding(early, 'restart_changes'), 'reload it .* Only if this finding stays.* restart')
         self.lab.reload(text)
         late = self.start_connected_exporter(1)
         change = 'change quorum.wait_for_all from "1" to "0".'
@@ -394,7 +394,7 @@ class TwoNodesTest(FileCase):
         exporter = self.start_connected_exporter(1)
         text = self.lab.conf(quorum={'two_node': 1, 'wait_for_all': 1})
         self.write(1, text)
-        self.assertRegex(self.finding(exporter, 'restart_changes'), 'reload it .* only if this finding stays.* restart')
+        self.assertRegex(self.finding(exporter, 'restart_changes'), 'reload it .* Only if this finding stays.* restart')
         self.lab.reload(text)
         self.wait_for_none(exporter)
 

@@ -257,7 +257,7 @@ class Administrator:
             self.conf = before
             return self._write()
         advice = advice['restart_changes']
-        assert advice.startswith('Undo the change and reload, or apply it.'), advice
+        assert re.match(r'Undo the change on all nodes \(.*, and reload if it passes\), or apply it', advice), advice
         if self.random.random() < 0.6:
             if 'reload it with corosync-cfgtool -R' in advice:
                 return self.reload()  # the finding of these steps does not stay

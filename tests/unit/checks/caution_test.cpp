@@ -24,6 +24,9 @@ using ::testing::StartsWith;
 const std::string ends =
     "A reload or a restart now ends the quorum, because too few votes are present. On Proxmox VE, "
     "saving the file is a reload. First ";
+const std::string undo_and_reload =
+    "Undo the change on all nodes (then test the file with corosync -t, as root on every member, "
+    "and reload if it passes), or apply it.";
 
 Configured of(std::uint32_t nodes) {
   std::vector<ListedNode> entries;
@@ -79,7 +82,7 @@ TEST(CautionTest, ComesBeforeTheEditThatWeAdviseAndAfterIt) {
             "With this change, a" + ends.substr(1) +
                 "bring the missing nodes back. Remove expected_votes.");
   EXPECT_THAT(advice(edited(cluster, of(2))),
-              StartsWith(ends + "bring the missing nodes back. Undo the change and reload, or"));
+              StartsWith(ends + "bring the missing nodes back. " + undo_and_reload));
 }
 
 TEST(CautionTest, NamesOnlyRemediesThatHelp) {
@@ -112,7 +115,7 @@ TEST(CautionTest, TwoNodeOutlastsAReloadButNoRestart) {
   const Configured file = of(2).with(&QuorumOptions::two_node);
   const Configured cluster =
       Configured{file}.left_with({.members = ids({1}), .expected = 2, .required = 1});
-  EXPECT_THAT(advice(edited(cluster, file)), StartsWith("Undo the change and reload"));
+  EXPECT_THAT(advice(edited(cluster, file)), StartsWith(undo_and_reload));
   EXPECT_THAT(advice(edited(cluster, file, true)),
               StartsWith("A restart now ends the quorum, because too few votes are present. First "
                          "bring the missing nodes back. Undo"));

@@ -83,9 +83,11 @@ std::vector<Case> cases() {
        two().on_disk({.is_parsed = true, .listed_twice = ListedTwice{.value = "2"}}),
        "the id 2 twice"},
       {"restart_changes", two().on_disk({.changes = {token}}),
-       R"(totem.join from unset to "5000". Undo the change and reload, or apply it. Give all nodes the same file (see "Changes" in the runbook), and reload it with corosync-cfgtool -R. Go on only if this finding stays. Test)"},
+       R"(totem.join from unset to "5000". Undo the change on all nodes (then test the file with corosync -t, as root on every member, and reload if it passes), or apply it. Give all nodes the same file (see "Changes" in the runbook). Test the file with corosync -t, as root on every member. Go on only if it passes on all of them. Next, reload it with corosync-cfgtool -R. Only if this finding stays for a minute, restart the whole cluster)"},
       {"restart_changes", two().on_disk({.changes = {transport, token, token, token, token}}),
-       "and 1 more. Undo the change and reload, or apply it. That needs more than a reload."},
+       "and 1 more. Undo the change on all nodes (then test"},
+      {"restart_changes", two().on_disk({.changes = {transport}}),
+       "and reload if it passes), or apply it. That needs more than a reload."},
       {"restart_changes", two().on_disk({.not_compared = "Permission denied"})},
       {"restart_changes", two().on_disk({.not_compared = "Permission denied", .changes = {token}}),
        "With the file that corosync has last loaded, a restart"},
@@ -256,6 +258,15 @@ std::vector<Case> cases() {
       {"device_does_not_fit", four().with_device("ffsplit", 3), "they are 3"},
       {"device_does_not_fit", two().nodes({2, 1}).with_device("ffsplit", 1), "nodes have 2, 1"},
       {"device_does_not_fit", three().with_device("lms", 1), "which is 2, and the device has 1"},
+      {"device_does_not_fit", two().with_device("ffsplit", 1, ""), "because it has no host"},
+      {"device_does_not_fit", two().with_device("lms", {}, "arbiter …"), R"(host "arbiter …" is)"},
+      {"device_does_not_fit", two().with_device("ffsplit", 1, "10.0.0.9:5403"), "A port has its"},
+      {"device_does_not_fit", two().with_device("ffsplit", 1, "10.0.0.9/24"), "is no name"},
+      {"device_does_not_fit", two().with_device("fsplit", 1), R"(algorithm "fsplit" is unknown)"},
+      {"device_does_not_fit", four().with_device("2nodelms", 1), "this cluster has 4"},
+      {"device_does_not_fit", two().with_device("2nodelms", 1)},
+      {"device_does_not_fit", two().with_device("", 1, "fe80::9%eth0")},
+      {"device_does_not_fit", two().with_device("ffsplit", 1, "qnetd_1.site-b.example.")},
       {"device_does_not_fit", three().with_device("lms", 2)},
       {"device_does_not_fit", three().with_device("lms", {})},
       {"device_does_not_fit", four().with_device("ffsplit", 1)},
@@ -300,20 +311,39 @@ TEST(ChecksTest, EachFindsItsCasesAndNotTheirNeighbours) {
   }
 }
 
-TEST(ChecksTest, EachAdviceToRestartBeginsWithTheTestOnEveryNode) {
+TEST(ChecksTest, EachAdviceToRestartBeginsWithTheTest) {
   std::set<std::string_view> advising;
   for (const Case& row : cases()) {
     for (const Finding& finding : review(row.cluster.story()).value_or(Review{}).findings) {
       const std::string advice = parts_of(finding.advice).rest;
       if (const auto restart = advice.find("estart"); restart != std::string::npos) {
         advising.insert(finding.check);
-        EXPECT_LT(advice.find("corosync -t, as root on every node"), restart) << finding.advice;
+        const std::string where = advice.contains("cfgtool -R") ? "member" : "node";
+        EXPECT_LT(advice.find("corosync -t, as root on every " + where), restart) << finding.advice;
       }
     }
   }
   EXPECT_THAT(advising,
               ::testing::IsSupersetOf({"restart_changes", "node_listed_twice", "loopback_address",
                                        "option_disabled", "two_node_without_wait_for_all"}));
+}
+
+TEST(ChecksTest, EachAdviceToReloadBeginsWithTheTestOnEveryMember) {
+  std::set<std::string_view> advising;
+  for (const Case& row : cases()) {
+    for (const Finding& finding : review(row.cluster.story()).value_or(Review{}).findings) {
+      std::string advice = parts_of(finding.advice).rest;
+      for (const std::string_view words : {"and reload", "cfgtool -R"}) {  // to undo, and to apply
+        if (const auto reload = advice.find(words); reload != std::string::npos) {
+          advising.insert(finding.check);
+          EXPECT_LT(advice.find("corosync -t, as root on every member"), reload) << finding.advice;
+          advice.erase(0, reload);
+        }
+      }
+    }
+  }
+  EXPECT_EQ(advising,
+            (std::set<std::string_view>{"restart_changes", "node_listed_twice", "not_encrypted"}));
 }
 
 TEST(ChecksTest, TheTestIsOfTheFileThatCorosyncReads) {
@@ -401,6 +431,19 @@ TEST(ChecksTest, NothingAdvisesAReloadOfAFileThatAddsOrRemovesADevice) {
     EXPECT_THAT(advice_to_apply(with_device, with_device, setting), reloads);
   }
   EXPECT_THAT(advice_to_apply(two(), with_device), Not(::testing::HasSubstr("restart the")));
+}
+
+TEST(ChecksTest, TheStepsForTheSettingsOfADeviceEndInItsSection) {
+  const auto ends_there = ::testing::EndsWith(R"(finish with "Devices" in the runbook.)");
+  const Configured cluster = two().with_device("ffsplit", 1);
+  EXPECT_THAT(advice_to_apply(cluster, cluster, "quorum.device.net.host"), ends_there);
+  EXPECT_THAT(advice_to_apply(cluster, cluster, "quorum.device.votes"), Not(ends_there));
+}
+
+TEST(ChecksTest, ADeviceOfAnotherModelNeedsNoHost) {
+  Configured cluster = two().with_device("other", 1, "");
+  cluster.device.value().model = "disk";
+  EXPECT_EQ(sentences({"device_does_not_fit", cluster}), "");
 }
 
 TEST(ChecksTest, AnOddNumberOfNodesIsNotToldToUseLms) {
