@@ -53,6 +53,12 @@ class DocumentsTest(unittest.TestCase):
         self.assertEqual({(json.loads(answer)['verdict'], text in answer) for answer in answers},
                          {('quorate', True), ('not_quorate', False), ('unknown', False)})
 
+    def test_each_reload_of_corosync_follows_a_test_of_its_file(self):
+        found = [(name, before) for name in documents() for before in re.findall(
+            r'(?m)^(.*?)`corosync-cfgtool -R`(?! once more|$)', (ROOT / name).read_text())]
+        self.assertIn('docs/runbook.md', dict(found))
+        self.assertEqual([each for each in found if not re.search(r'\[test [\w ]+\]\([\w.]*#restarts\)', each[1])], [])
+
     def test_no_apt_command_lets_needrestart_restart_the_cluster(self):
         command = re.compile(r'(NEEDRESTART_SUSPEND=1 )?\bapt(?:-get)? (?:-\S+ )*(?:(?:re)?install|\w*remove|purge)\b')
         found = [(name, each) for name in [*documents(), 'deploy/repository']
