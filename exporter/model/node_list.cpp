@@ -252,7 +252,7 @@ bool file_lacks_a_member(const View& view) {
   }
   return std::ranges::any_of(view.state().nodes, [&](const auto& known) {
     const auto& [id, node] = known;
-    return view.member(id) == true && !has_entry_for(view, next->nodes, id, node);
+    return view.member(id).value_or(false) && !has_entry_for(view, next->nodes, id, node);
   });
 }
 
