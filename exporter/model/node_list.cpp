@@ -145,12 +145,12 @@ std::optional<LoopbackLink> first_loopback(const std::vector<ListedNode>& nodes,
   return std::nullopt;
 }
 
-bool keeps_a_link(const View& view, const ListedNode& loaded, const ListedNode& entry) {
+bool keeps_an_address(const View& view, const ListedNode& loaded, const ListedNode& entry) {
   return loaded.links.empty() || std::ranges::any_of(loaded.links, [&](const ListedLink& link) {
-           const auto next = std::ranges::find(entry.links, link.number, &ListedLink::number);
-           return next != entry.links.end() &&
-                  (next->configured == link.configured ||
-                   is_equal_host(address_of(*next), address_of(view, loaded, link)));
+           return std::ranges::any_of(entry.links, [&](const ListedLink& next) {
+             return next.configured == link.configured ||
+                    is_equal_host(address_of(next), address_of(view, loaded, link));
+           });
          });
 }
 
@@ -167,7 +167,7 @@ bool has_entry_for(const View& view, const std::vector<ListedNode>& file, NodeId
       return false;
     }
     if (loaded != list.end()) {
-      return keeps_a_link(view, *loaded, entry);
+      return keeps_an_address(view, *loaded, entry);
     }
     return entry.id ? !entry.links.empty() : std::ranges::any_of(entry.links, is_its);
   });
@@ -253,6 +253,26 @@ bool file_lacks_a_member(const View& view) {
   return std::ranges::any_of(view.state().nodes, [&](const auto& known) {
     const auto& [id, node] = known;
     return view.member(id).value_or(false) && !has_entry_for(view, next->nodes, id, node);
+  });
+}
+
+bool file_keeps_only_dead_links(const View& view) {
+  const NextStart* const next = view.next_start();
+  if (next == nullptr || file_lacks_a_member(view)) {
+    return false;
+  }
+  return std::ranges::any_of(next->nodes, [&](const ListedNode& entry) {
+    const auto peer = entry.id ? view.reachability().find(*entry.id) : view.reachability().end();
+    if (peer == view.reachability().end()) {
+      return false;
+    }
+    const auto works = [](const auto& link) { return link.second.connected; };
+    auto kept = peer->second.links;
+    std::erase_if(kept, [&](const auto& link) {
+      return !std::ranges::contains(entry.links, link.first, &ListedLink::number);
+    });
+    return !kept.empty() && std::ranges::none_of(kept, works) &&
+           std::ranges::any_of(peer->second.links, works);
   });
 }
 

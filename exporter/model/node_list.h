@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Mistakes in the node list that corosync accepts: entries that share what must be unique, loopback
-// addresses, and members without their entry.
+// addresses, and files that would cut a member off.
 //
 // Pure. No name is resolved: the addresses of names are those that corosync reports.
 #pragma once
@@ -49,5 +49,7 @@ struct LoopbackLink {
 // Whether corosync.conf has no entry with a member's id and one of its present addresses. False if
 // the file or the members are unknown, and in a cluster without a node list.
 [[nodiscard]] bool file_lacks_a_member(const View& view);
+// Whether it has all members, but removes each working link to one, and keeps a link that is down.
+[[nodiscard]] bool file_keeps_only_dead_links(const View& view);
 
 }  // namespace corosync_exporter::model

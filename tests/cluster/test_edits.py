@@ -80,11 +80,11 @@ class EditsTest(lone_corosync.LoneCase):
         with self.running(conf(2, device=device())):
             self.assert_verdict(conf(2, device=device(), votes={2: 2}), APPLY, 'device_does_not_fit')
 
-    def test_a_host_or_an_algorithm_with_which_the_device_cannot_vote_is_named(self):
+    def test_a_host_or_an_algorithm_with_which_the_device_cannot_vote_is_held_back(self):
         with self.running(conf(2, device=device())):
             for net in ({'host': '10.77.0.100:5403'}, {'host': '10.77.0.100 # arbiter'}, {'algorithm': 'fsplit'}):
-                said = self.assert_verdict(conf(2, device=device(**net)), APPLY, 'device_does_not_fit')
-                self.assertIn(f'cannot vote, because its {min(net)} ', said)
+                said = self.assert_verdict(conf(2, device=device(**net)), HELD_BACK, 'device_does_not_fit')
+                self.assertIn(f'cannot vote with its settings, because its {min(net)} ', said)
             self.assert_verdict(conf(2, device=device(host='fd00::100', algorithm='2nodelms')), APPLY)
 
     def test_the_settings_of_the_device_need_more_than_a_reload(self):

@@ -10,12 +10,12 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 from configuration_card import findings
-from lab import UDPU, entry_of
+from lab import IS_COROSYNC_2, UDPU, entry_of
 from maintenance import MaintenanceCase
 from waiting import wait_until
 
 PLAIN = {'crypto_cipher': 'none', 'crypto_hash': 'none'}  # so that not_encrypted has steps, too
-RELOADS = 'and reload|cfgtool -R'
+RELOADS = 'cfgtool -R'  # the edited file; an undo has other words
 RELOAD_STEPS = 'corosync -t, as root on every member.*cfgtool -R'
 SLIPS = (('ring0_addr: 10.77.0.2', 'ring0_adr: 10.77.0.2'), ('nodeid: 2', 'nodeid: 3'),
          ('10.77.0.2', '10.77.0.22'), ('node {', 'nod {'))
@@ -89,6 +89,26 @@ class Removal(PairCase):
         self.assert_quorate([1], False)
         self.lab.reload(alone)
         self.assert_quorate([1], True)
+
+
+class TwoLinks(PairCase):
+    LINKS = 2
+    CONF = TwoNode.CONF
+
+    def test_the_last_working_link_is_not_removed(self):
+        def without(link):
+            return re.sub(rf' *ring{link}_addr: .*\n', '', self.lab.conf())
+
+        if IS_COROSYNC_2:
+            self.skipTest('corosync 2 has no links of knet')
+        self.lab.cut(2, 0)
+        for node, other in ((1, '2'), (2, '1')):
+            self.exporters[node].wait_for('corosync_link_connected', 0, node_id=other, link='0')
+        for card in self.cards_for(without(1)):
+            self.assertNotRegex(str(card), f'{RELOADS}|restart the')
+            self.assertIn('First correct the link that is down', card['restart_changes'])
+        for card in self.cards_for(without(0)):
+            self.assertRegex(card['restart_changes'], RELOAD_STEPS)
 
 
 class WithoutIds(PairCase):

@@ -259,9 +259,9 @@ std::vector<Case> cases() {
       {"device_does_not_fit", two().nodes({2, 1}).with_device("ffsplit", 1), "nodes have 2, 1"},
       {"device_does_not_fit", three().with_device("lms", 1), "which is 2, and the device has 1"},
       {"device_does_not_fit", two().with_device("ffsplit", 1, ""), "because it has no host"},
-      {"device_does_not_fit", two().with_device("lms", {}, "arbiter …"), R"(host "arbiter …" is)"},
+      {"device_does_not_fit", two().with_device("lms", {}, "arbiter …"), "more than a name"},
       {"device_does_not_fit", two().with_device("ffsplit", 1, "10.0.0.9:5403"), "A port has its"},
-      {"device_does_not_fit", two().with_device("ffsplit", 1, "10.0.0.9/24"), "is no name"},
+      {"device_does_not_fit", two().with_device("ffsplit", 1, "root@arbiter"), "more than a name"},
       {"device_does_not_fit", two().with_device("fsplit", 1), R"(algorithm "fsplit" is unknown)"},
       {"device_does_not_fit", four().with_device("2nodelms", 1), "this cluster has 4"},
       {"device_does_not_fit", two().with_device("2nodelms", 1)},
@@ -434,7 +434,7 @@ TEST(ChecksTest, NothingAdvisesAReloadOfAFileThatAddsOrRemovesADevice) {
 }
 
 TEST(ChecksTest, TheStepsForTheSettingsOfADeviceEndInItsSection) {
-  const auto ends_there = ::testing::EndsWith(R"(finish with "Devices" in the runbook.)");
+  const auto ends_there = ::testing::EndsWith(R"(the last steps of "Devices" in the runbook.)");
   const Configured cluster = two().with_device("ffsplit", 1);
   EXPECT_THAT(advice_to_apply(cluster, cluster, "quorum.device.net.host"), ends_there);
   EXPECT_THAT(advice_to_apply(cluster, cluster, "quorum.device.votes"), Not(ends_there));
@@ -614,7 +614,9 @@ TEST(ChecksTest, AnEditGetsTheFindingsThatItWouldGetInForceAndAWarningHoldsItBac
       const std::string advice = sentences({check, edited});
       const auto holds_back = AllOf(::testing::ContainsRegex("but correct it|First correct"),
                                     Not(::testing::ContainsRegex("apply it|cfgtool|restart the")));
-      EXPECT_EQ(::testing::Value(advice, holds_back), !warnings.empty()) << advice;
+      EXPECT_EQ(::testing::Value(advice, holds_back),
+                !warnings.empty() || said.contains("device cannot vote"))
+          << advice;
     }
 
     // The same file is no news beside its own warnings, and a sound one mends them.
@@ -626,6 +628,16 @@ TEST(ChecksTest, AnEditGetsTheFindingsThatItWouldGetInForceAndAWarningHoldsItBac
   for (const Check& check : all_checks()) {
     EXPECT_NE(named.contains(check.name), only_in_force.contains(check.name)) << check.name;
   }
+}
+
+TEST(ChecksTest, OneMisfitOfTheDeviceHidesNoOtherInAnEdit) {
+  const auto said = [](Configured running, const Configured& file) {
+    return sentences({"restart_changes", running.on_disk(file_of(file))});
+  };
+  EXPECT_THAT(said(three().with_device("ffsplit", 1), three().with_device("ffsplit", 1, "a:1")),
+              ::testing::ContainsRegex("its host is more.*Do not apply this file"));
+  EXPECT_THAT(said(two().with_device("ffsplit", 1, "a:1"), two().with_device("ffsplit", 2)),
+              ::testing::HasSubstr("they are 2"));
 }
 
 TEST(ChecksTest, TheAdviceOnSuchAnEditIsThatOfItsCheckUnlessThatIsIgnored) {

@@ -48,7 +48,7 @@ void expect_reload(const Story& story, bool is_advised) {
       EXPECT_THAT(finding.advice, HasSubstr("corosync-cfgtool -R"));
     } else {
       EXPECT_THAT(finding.advice,
-                  AllOf(Not(ContainsRegex("and reload|cfgtool")),
+                  AllOf(Not(HasSubstr("cfgtool")),
                         ContainsRegex("do not reload it.*\"Changes\".*corosync -t.*restart the")));
     }
   }
@@ -62,12 +62,19 @@ TEST(MembersTest, NoFindingAdvisesAReloadOfAFileThatLacksOne) {
                                                   {first, second_with({})},
                                                   {first, second_with(second.links, id(3))},
                                                   {first, second_with({{0, "10.0.0.22"}})},
-                                                  {first, second_with({{1, "10.0.0.2"}})},
+                                                  {first, second_with({{1, "10.1.0.2"}})},
                                                   {first, second_with({{0, "b", "10.0.0.22"}})},
                                                   {first, second_with({{0, "10.0.0.22"}}, {})}}) {
     SCOPED_TRACE(++number);
     expect_reload(edited({first, second}, file).story(), false);
   }
+}
+
+TEST(MembersTest, TheUndoKeepsItsReloadBecauseCorosyncMayHaveLoadedTheSlip) {
+  const Story story = edited({first, second}, {first, second_with({})}).story();
+  EXPECT_THAT(
+      review_of(View{story.state(), story.now().steady}, {}).value().findings.at(0).advice,
+      ContainsRegex("^Undo the change on all nodes .*corosync -t.*and reload if it passes"));
 }
 
 TEST(MembersTest, AnEntryMayChangeInAllElse) {
@@ -78,6 +85,7 @@ TEST(MembersTest, AnEntryMayChangeInAllElse) {
            {second, {.id = id(2), .name = "other", .links = second.links}},
            {second, two_links},
            {two_links, second_with({{1, "10.1.0.2"}})},
+           {second, second_with({{1, "10.0.0.2"}})},
            {second, by_name},
            {by_name, second},
            {second_with({{0, "b"}}), by_name},
