@@ -6,7 +6,6 @@ Usage: long_disturbed.py [UNITTEST-ARGUMENT...]
 """
 
 import pathlib
-import re
 import sys
 
 sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / name) for name in ('harness', 'package')]
@@ -14,11 +13,21 @@ sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / name) for name
 from certificates import Authority, bcrypt
 from machine import PACKAGE
 from machine_case import DEFAULTS
-from playbook import CTRL_C
+from network import ADDRESSES, NODES
+from playbook import ANSIBLE, CTRL_C, RETIRE
 from playbook_case import CONFIG, PlaybookCase, main
 from waiting import wait_until
 
 DIRECTORY = '/etc/prometheus/corosync'
+
+
+def targets_of(*nodes: str) -> list[str]:
+    return [f'{ADDRESSES[node]}:10056' for node in nodes]
+
+
+def leaving(*nodes: str) -> str:
+    """A pattern for the error that names just these nodes, and both ways on."""
+    return rf'them: {", ".join(targets_of(*nodes))}\. .*-i a -i b.*-e {RETIRE}=true'
 
 
 class DisturbedTest(PlaybookCase):
@@ -107,27 +116,82 @@ class DisturbedTest(PlaybookCase):
         self.assertIn('# grüße', self.monitor.path(CONFIG).read_text())
         self.assertIn('has changed since the playbook read it', done.output)
 
-    def test_another_inventory_drops_no_cluster(self):
-        self.assertFalse(self.run_playbook('--limit=monitor').has_failed)
-        targets, other = self.monitor.path(f'{DIRECTORY}/targets.yml'), self.work / 'other'
-        production = targets.read_text()
-        self.addCleanup(targets.write_text, production)
-        other.write_text('[corosync]\nb1 ansible_host=127.0.0.1 corosync_exporter_cluster=b\n')
-        self.assert_changes(['monitor'], '--limit=monitor', '-i', other)
-        self.wait_for_prometheus('targets', '127.0.0.1:10056')
-        both = targets.read_text()
-        self.assertIn('production', both)
+    def start_without_targets(self) -> pathlib.Path:
+        targets = self.monitor.path(f'{DIRECTORY}/targets.yml')
+        self.monitor.run('rm', '-rf', DIRECTORY)
+        self.addCleanup(self.monitor.run, 'rm', '-rf', DIRECTORY)
+        return targets
 
-        self.assert_stops('cluster b: 127.0.0.1:10056.*-i a -i b', corosync_exporter_flags=['--log.level=error'])
+    def use_inventory(self, *texts: str) -> list[str]:
+        """The texts are the group corosync of one file each. Returns the arguments for them."""
+        self.inventory = self.work / 'without-the-group'
+        self.inventory.write_text(''.join(f'{node} ansible_host={ADDRESSES[node]}\n' for node in NODES)
+                                  + ''.join(type(self).inventory.read_text().partition('[prometheus]')[1:]))
+        for number, text in enumerate(texts):
+            (self.work / f'nodes-{number}').write_text(f'[corosync]\n{text}\n')
+        return [f'--inventory={self.work}/nodes-{number}' for number in range(len(texts))]
 
-        targets.write_text(re.sub(r'- targets: .*127.0.0.1.*\n.*\n', '', both))
-        self.assertFalse(self.run_playbook('--limit=monitor').has_failed)
-        self.assertEqual(targets.read_text(), production)
+    def wait_for_targets(self, *nodes: str) -> None:
+        wait_until(lambda: sorted(target['labels']['instance'] for target in self.network.prometheus('targets')[
+            'activeTargets'] if target['labels']['job'] == 'corosync') == targets_of(*nodes),
+            60, f'Prometheus scrapes {nodes}')
 
-        (self.work / 'both').write_text(both)
+    def test_a_forgotten_inventory_stops_it_before_any_change(self) -> None:
+        label = 'corosync_exporter_cluster'
+        for case, a, b, first, then, nodes in (
+                ('no label', 'node[1:2]', 'node3', 'ab', 'a', ['node3']),
+                ('one label', f'node[1:2] {label}=production', f'node3 {label}=production', 'a', 'b', NODES[:2]),
+                ('a label for the group', f'node[1:2]\n[corosync:vars]\n{label}=a',
+                 f'node3\n[corosync:vars]\n{label}=b', 'ab', 'b', NODES[:2])):
+            with self.subTest(case):
+                self.start_without_targets()
+                files = dict(zip('ab', self.use_inventory(a, b)))
+                self.assert_changes(['monitor'], '--limit=monitor', *map(files.get, first))
+                self.assert_stops(leaving(*nodes), files[then], corosync_exporter_flags=['--log.level=error'])
+                done = self.run_playbook('--limit=monitor', *files.values())
+                self.assertFalse(done.has_failed, done.output)
+                self.wait_for_targets('node1', 'node2', 'node3')
+
+    def test_only_the_variable_retires_a_target(self) -> None:
+        targets, retire = self.start_without_targets(), ('--limit=monitor', '-e', f'{RETIRE}=true')
+        for nodes in ('node[1:2]', 'node[1:3]', 'node[1:3] corosync_exporter_cluster=a'):
+            self.assert_changes(['monitor'], '--limit=monitor', *self.use_inventory(nodes))
+        self.wait_for_targets('node1', 'node2', 'node3')
+
+        self.assert_stops('needs hosts in the group', *retire, *self.use_inventory(''))
+        two = self.use_inventory('node[1:2] corosync_exporter_cluster=a')
+        for arguments in (['--check'], ['--limit=monitor'], ['-e', f'{RETIRE}=false']):
+            self.assert_stops(leaving('node3'), *two, *arguments)
+        self.assert_stops(f'{RETIRE}.*unable to convert to bool', *two, '-e', f'{RETIRE}=ture')
+        alone = self.work / 'alone.yml'
+        alone.write_text(f'[{{hosts: prometheus, gather_facts: false, roles: [{ANSIBLE}/roles/corosync_prometheus]}}]')
+        self.assert_stops(leaving('node3'), *two, playbook=alone)
+
+        preview = self.assert_changes(['monitor'], *retire, *two, '--check', '--diff')
+        self.assertIn(f'-- targets: ["{ADDRESSES["node3"]}:10056"]', preview)
+        self.assert_changes(['monitor'], *retire, *two)
+        self.wait_for_targets('node1', 'node2')
+
+        sound = targets.read_text()
+        targets.write_text(sound[:-5])
+        self.assert_stops(f'no valid list of targets.*-e {RETIRE}=true', *two)
+        basic = targets.with_name('basic.rules.yml')
+        basic.write_text((ANSIBLE.parent / 'prometheus/basic.rules.yml').read_text())
+        self.assert_stops(f'loads {DIRECTORY}/basic', *retire, *two)  # the damage hides nothing from the other checks
+        basic.unlink()
+        self.assert_changes(['monitor'], *retire, *two)
+        self.assertEqual(targets.read_text(), sound)
+        self.assert_changes([], '--limit=monitor', *two)
+
+    def test_the_targets_of_another_run_in_the_meantime_stay(self) -> None:
+        targets = self.start_without_targets()
+        self.assert_changes(['monitor'], '--limit=monitor')
+        entry = '- {targets: [localhost:10056], labels: {cluster: production}}'
         done = self.run_playbook('--limit=monitor',
-                                 disturb=('Remember that all is checked', f'cp {self.work}/both {targets}'))
-        self.assertEqual((done.has_failed, targets.read_text()), (True, both), 'another run has written it meanwhile')
+                                 disturb=('Remember that all is checked', f'echo "{entry}" >>{targets}'))
+        self.assertTrue(done.has_failed, done.output)
+        self.assertIn('them: localhost:10056. ', done.output)
+        self.assertIn(entry, targets.read_text())
 
     def test_the_own_targets_of_the_user_stay(self):
         self.monitor.run('sh', '-c', f'mkdir -p {DIRECTORY} && echo [] >{DIRECTORY}/targets.yml')

@@ -20,7 +20,7 @@ from certificates import Authority, bcrypt
 from machine import PACKAGE
 from machine_case import DEFAULTS, FORMER
 from network import ADDRESSES, NODES
-from playbook import ANSIBLE
+from playbook import ANSIBLE, RETIRE
 from playbook_case import CONFIG, OWN_LINE, PlaybookCase, main
 from signed_site import Keyring, Site, run
 from waiting import wait_until
@@ -133,8 +133,10 @@ class PlaybookTest(PlaybookCase):
         for name in NODES:
             for file, path in ((pair.certificate, '/etc/exporter.crt'), (pair.key, '/etc/exporter.key')):
                 self.machines[name].run('install', '-m', '644', self.machines[name].give(pathlib.Path(file)), path)
+        self.assert_stops(f'would leave.*{ADDRESSES["node1"]}:10056', corosync_exporter_web_listen_address=':10057')
         self.assert_changes_once(
-            self.machines, corosync_exporter_web_listen_address=':10057', corosync_exporter_flags=['--log.level=warn'],
+            self.machines, '-e', f'{RETIRE}=true',
+            corosync_exporter_web_listen_address=':10057', corosync_exporter_flags=['--log.level=warn'],
             corosync_exporter_tls_server_config={'cert_file': '/etc/exporter.crt', 'key_file': '/etc/exporter.key'},
             corosync_exporter_basic_auth_users={'prometheus': bcrypt('right')},
             corosync_prometheus_job='ha', corosync_prometheus_runbook_url='https://example.com/runbook.html',

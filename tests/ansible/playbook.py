@@ -10,6 +10,7 @@ import subprocess
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 ANSIBLE = ROOT / 'deploy' / 'ansible'
 CTRL_C = 'kill -INT $PPID'
+RETIRE = 'corosync_prometheus_retire_targets'
 
 
 class Run:

@@ -8,3 +8,4 @@ corosync_prometheus_job: corosync
 corosync_prometheus_scrape_options: {}
 corosync_prometheus_runbook_url: ""
 corosync_prometheus_keep_labels: []
+corosync_prometheus_retire_targets: false

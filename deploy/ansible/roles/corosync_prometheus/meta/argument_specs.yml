@@ -26,4 +26,7 @@ argument_specs:
         description: Labels of the targets that every alert keeps, such as env and dc, for the routes of Alertmanager.
         type: list
         elements: str
+      corosync_prometheus_retire_targets:
+        description: Lets targets leave targets.yml, and replaces that file if it is damaged. Set it with -e for one run, never in the inventory.
+        type: bool
   preflight: *main

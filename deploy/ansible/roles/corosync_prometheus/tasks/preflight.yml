@@ -50,7 +50,7 @@
       {{ _corosync_prometheus_foreign.stdout_lines | join(', ') }}. Move them elsewhere.
   when: _corosync_prometheus_foreign.stdout | length > 0
 
-- name: Check that no cluster leaves the targets
+- name: Check that no target leaves
   ansible.builtin.import_tasks: check_targets.yml
 
 - name: Read corosync_prometheus_config_file
@@ -60,7 +60,7 @@
 
 - name: Ask promtool which files that loads
   ansible.builtin.command:
-    argv: ["{{ corosync_prometheus_promtool }}", check, config, "{{ corosync_prometheus_config_file }}"]
+    argv: "{{ _corosync_prometheus_check + [corosync_prometheus_config_file] }}"
   register: _corosync_prometheus_loaded
   failed_when: false  # the check of the copy reports that
   changed_when: false
@@ -99,15 +99,9 @@
     msg: "{{ [corosync_prometheus_config_file ~ ': ' ~ _corosync_prometheus_edit.problem] + _corosync_prometheus_edit.lines }}"
   when: _corosync_prometheus_edit.problem | length > 0
 
-# Beside the original, because it may have relative paths.
 - name: Check the copy with promtool
   ansible.builtin.command:
-    argv:
-      - sh
-      - -c
-      - copy=$(mktemp "$1/.corosync.XXXXXX") && trap 'rm "$copy"' EXIT && cat >"$copy" && "$0" check config "$copy"
-      - "{{ corosync_prometheus_promtool }}"
-      - "{{ corosync_prometheus_config_file | dirname }}"
+    argv: "{{ _corosync_prometheus_check + ['-'] }}"
     stdin: "{{ _corosync_prometheus_edit.text }}"
   changed_when: false
   check_mode: false
