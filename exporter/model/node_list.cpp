@@ -145,13 +145,24 @@ std::optional<LoopbackLink> first_loopback(const std::vector<ListedNode>& nodes,
   return std::nullopt;
 }
 
-bool keeps_an_address(const View& view, const ListedNode& loaded, const ListedNode& entry) {
-  return loaded.links.empty() || std::ranges::any_of(loaded.links, [&](const ListedLink& link) {
-           return std::ranges::any_of(entry.links, [&](const ListedLink& next) {
-             return next.configured == link.configured ||
-                    is_equal_host(address_of(next), address_of(view, loaded, link));
-           });
-         });
+// With its number and its address. If a reload renumbers the only link, it may not reach the other
+// nodes any more.
+bool is_loaded(const View& view, const ListedNode& loaded, const ListedLink& link) {
+  const auto old = std::ranges::find(loaded.links, link.number, &ListedLink::number);
+  return old != loaded.links.end() &&
+         (old->configured == link.configured ||
+          is_equal_host(address_of(link), address_of(view, loaded, *old)));
+}
+
+// It is down, while another link to that node works.
+bool is_dead(const View& view, NodeId id, LinkNumber number) {
+  const auto node = view.reachability().find(id);
+  if (node == view.reachability().end()) {
+    return false;
+  }
+  const auto& links = node->second.links;
+  return links.contains(number) && !links.at(number).connected &&
+         std::ranges::any_of(links, [](const auto& link) { return link.second.connected; });
 }
 
 // The loaded list is unknown after a rejected reload, and may lack the ids that corosync has made.
@@ -159,6 +170,9 @@ bool has_entry_for(const View& view, const std::vector<ListedNode>& file, NodeId
                    const Node& member) {
   const std::vector<ListedNode>& list = view.running_configuration()->nodes;
   const auto loaded = std::ranges::find(list, std::optional{id}, &ListedNode::id);
+  const auto works = [&](const ListedLink& link) {
+    return is_loaded(view, *loaded, link) && !is_dead(view, id, link.number);
+  };
   const auto is_its = [&](const ListedLink& link) {
     return std::ranges::contains(member.addresses, address_of(link));
   };
@@ -167,7 +181,7 @@ bool has_entry_for(const View& view, const std::vector<ListedNode>& file, NodeId
       return false;
     }
     if (loaded != list.end()) {
-      return keeps_an_address(view, *loaded, entry);
+      return loaded->links.empty() || std::ranges::any_of(entry.links, works);
     }
     return entry.id ? !entry.links.empty() : std::ranges::any_of(entry.links, is_its);
   });
@@ -258,21 +272,16 @@ bool file_lacks_a_member(const View& view) {
 
 bool file_keeps_only_dead_links(const View& view) {
   const NextStart* const next = view.next_start();
-  if (next == nullptr || file_lacks_a_member(view)) {
+  const RunningConfiguration* const running = view.running_configuration();
+  if (next == nullptr || running == nullptr) {
     return false;
   }
   return std::ranges::any_of(next->nodes, [&](const ListedNode& entry) {
-    const auto peer = entry.id ? view.reachability().find(*entry.id) : view.reachability().end();
-    if (peer == view.reachability().end()) {
-      return false;
-    }
-    const auto works = [](const auto& link) { return link.second.connected; };
-    auto kept = peer->second.links;
-    std::erase_if(kept, [&](const auto& link) {
-      return !std::ranges::contains(entry.links, link.first, &ListedLink::number);
-    });
-    return !kept.empty() && std::ranges::none_of(kept, works) &&
-           std::ranges::any_of(peer->second.links, works);
+    const auto loaded = std::ranges::find(running->nodes, entry.id, &ListedNode::id);
+    return entry.id && loaded != running->nodes.end() && !entry.links.empty() &&
+           std::ranges::all_of(entry.links, [&](const ListedLink& link) {
+             return is_dead(view, entry.id.value(), link.number) && is_loaded(view, *loaded, link);
+           });
   });
 }
 

@@ -46,10 +46,10 @@ struct LoopbackLink {
 // The same for the loaded list, with the addresses that knet has.
 [[nodiscard]] std::optional<LoopbackLink> loopback_link(const View& view);
 
-// Whether corosync.conf has no entry with a member's id and one of its present addresses. False if
-// the file or the members are unknown, and in a cluster without a node list.
+// Whether corosync.conf has no entry with a member's id and one of its working links. False if the
+// file or the members are unknown, and in a cluster without a node list.
 [[nodiscard]] bool file_lacks_a_member(const View& view);
-// Whether it has all members, but removes each working link to one, and keeps a link that is down.
+// Whether it leaves a member only links that are down now, so that a restart would not help either.
 [[nodiscard]] bool file_keeps_only_dead_links(const View& view);
 
 }  // namespace corosync_exporter::model

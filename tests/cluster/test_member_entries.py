@@ -107,6 +107,11 @@ class TwoLinks(PairCase):
         for card in self.cards_for(without(1)):
             self.assertNotRegex(str(card), f'{RELOADS}|restart the')
             self.assertIn('First correct the link that is down', card['restart_changes'])
+        for renumbered in (without(0).replace('ring1', 'ring0'), without(1).replace('ring0', 'ring2'),
+                           self.lab.conf().replace('ring1', 'ring2')):
+            for card in self.cards_for(renumbered):
+                self.assertNotRegex(str(card), f'{RELOADS}|First correct')
+                self.assertIn('restart the whole cluster', card['restart_changes'])
         for card in self.cards_for(without(0)):
             self.assertRegex(card['restart_changes'], RELOAD_STEPS)
 

@@ -263,7 +263,7 @@ std::vector<Case> cases() {
       {"device_does_not_fit", two().with_device("ffsplit", 1, "10.0.0.9:5403"), "A port has its"},
       {"device_does_not_fit", two().with_device("ffsplit", 1, "root@arbiter"), "more than a name"},
       {"device_does_not_fit", two().with_device("fsplit", 1), R"(algorithm "fsplit" is unknown)"},
-      {"device_does_not_fit", four().with_device("2nodelms", 1), "this cluster has 4"},
+      {"device_does_not_fit", four().with_device("2nodelms", 1), "needs exactly two nodes"},
       {"device_does_not_fit", two().with_device("2nodelms", 1)},
       {"device_does_not_fit", two().with_device("", 1, "fe80::9%eth0")},
       {"device_does_not_fit", two().with_device("ffsplit", 1, "qnetd_1.site-b.example.")},
@@ -638,6 +638,8 @@ TEST(ChecksTest, OneMisfitOfTheDeviceHidesNoOtherInAnEdit) {
               ::testing::ContainsRegex("its host is more.*Do not apply this file"));
   EXPECT_THAT(said(two().with_device("ffsplit", 1, "a:1"), two().with_device("ffsplit", 2)),
               ::testing::HasSubstr("they are 2"));
+  EXPECT_THAT(said(four().with_device("2nodelms", 1), three().with_device("2nodelms", 1)),
+              ::testing::HasSubstr("or apply it"));
 }
 
 TEST(ChecksTest, TheAdviceOnSuchAnEditIsThatOfItsCheckUnlessThatIsIgnored) {

@@ -62,7 +62,7 @@ TEST(MembersTest, NoFindingAdvisesAReloadOfAFileThatLacksOne) {
                                                   {first, second_with({})},
                                                   {first, second_with(second.links, id(3))},
                                                   {first, second_with({{0, "10.0.0.22"}})},
-                                                  {first, second_with({{1, "10.1.0.2"}})},
+                                                  {first, second_with({{1, "10.0.0.2"}})},
                                                   {first, second_with({{0, "b", "10.0.0.22"}})},
                                                   {first, second_with({{0, "10.0.0.22"}}, {})}}) {
     SCOPED_TRACE(++number);
@@ -85,7 +85,6 @@ TEST(MembersTest, AnEntryMayChangeInAllElse) {
            {second, {.id = id(2), .name = "other", .links = second.links}},
            {second, two_links},
            {two_links, second_with({{1, "10.1.0.2"}})},
-           {second, second_with({{1, "10.0.0.2"}})},
            {second, by_name},
            {by_name, second},
            {second_with({{0, "b"}}), by_name},
