@@ -193,6 +193,17 @@ class DisturbedTest(PlaybookCase):
         self.assertIn('them: localhost:10056. ', done.output)
         self.assertIn(entry, targets.read_text())
 
+    def test_a_damaged_file_of_the_user_with_the_same_name_stops_the_preflight(self) -> None:
+        config, own = self.monitor.path(CONFIG), self.monitor.path('/etc/prometheus/pve-corosync/targets.yml')
+        own.parent.mkdir()
+        own.write_text('- target: [x:1]\n')
+        before = config.read_text()
+        self.addCleanup(config.write_text, before)
+        config.write_text(before.replace(
+            'scrape_configs:\n',
+            'scrape_configs:\n  - {job_name: own, file_sd_configs: [{files: [pve-corosync/targets.yml]}]}\n'))
+        self.assert_stops('pve-corosync/targets.yml', '--limit=monitor')
+
     def test_the_own_targets_of_the_user_stay(self):
         self.monitor.run('sh', '-c', f'mkdir -p {DIRECTORY} && echo [] >{DIRECTORY}/targets.yml')
         self.addCleanup(self.monitor.run, 'rm', '-r', DIRECTORY)

@@ -93,6 +93,7 @@ class TasksTest(unittest.TestCase):
         self.assertRegex(kept.output, rf'fatal: \[sound\].*them: a2:10056, b1:10056\. .*-i a -i b.*-e {RETIRE}=true')
         self.assertRegex(kept.output, rf'fatal: \[damaged\].*no valid list.*-i a -i b.*-e {RETIRE}=true')
         self.assertFalse(retired.has_failed, retired.output)
+        self.assertIn('no more alerts for these targets: a2:10056, b1:10056.', retired.output)
 
 
 if __name__ == '__main__':

@@ -5,13 +5,13 @@ _corosync_prometheus_targets_file: "{{ _corosync_prometheus_directory }}/targets
 _corosync_prometheus_reloaded: "{{ _corosync_prometheus_directory }}/.reloaded"  # has the time of the last reload
 _corosync_prometheus_rule_files: [corosync.recording.rules.yml, corosync.alerts.rules.yml]
 # Checks a copy of the configuration in the next argument. The copy lies beside the original, which may have relative paths.
-# It leaves out the present targets.yml, which the role replaces: if that is damaged, promtool would check nothing else.
+# In the role's own job, it leaves out targets.yml, which the role replaces: if that is damaged, promtool would check nothing else.
 _corosync_prometheus_check:
   - sh
   - -c
   - >-
     copy=$(mktemp "$1/.corosync.XXXXXX") && trap 'rm "$copy"' EXIT &&
-    sed 's|corosync/targets[.]yml|corosync/none.yml|' "$2" >"$copy" && "$0" check config "$copy"
+    sed '/# BEGIN corosync-exporter/,/# END corosync-exporter/ s|corosync/targets[.]yml|.corosync.none.yml|' "$2" >"$copy" && "$0" check config "$copy"
   - "{{ corosync_prometheus_promtool }}"
   - "{{ corosync_prometheus_config_file | dirname }}"
 _corosync_prometheus_loaded_files: "{{ _corosync_prometheus_loaded.stdout | default('') | regex_findall('(?m)^Checking (.*)') }}"
