@@ -142,6 +142,12 @@ class TotemTest(health.HealthCase):
         def logged():
             return sum('was not scheduled' in line.text for line in self.lab.log(2, position))
 
+        # Corosync's log can lack a pause that its statistics have.
+        def pauses():
+            return {value for key, value in self.lab.statistics(2, 'stats.schedmiss.').items()
+                    if key.endswith('.timestamp')}
+        earlier = pauses()
+
         # A freeze may not count: just after a reload, corosync still compares it with the previous token timeout.
         def pause():
             self.lab.freeze(2, wait=False)
@@ -152,8 +158,8 @@ class TotemTest(health.HealthCase):
         with exporter.suspended():
             wait_until(pause, 15, 'corosync has logged three pauses')
 
-        wait_until(lambda: exporter.page().value('corosync_scheduling_pauses_total') - before == logged(),
-                   30, 'all pauses are counted')
+        wait_until(lambda: exporter.page().value('corosync_scheduling_pauses_total') - before
+                   == len(pauses() - earlier) >= 3, 30, 'all pauses are counted')
 
     def test_collectors_that_are_off_are_neither_shown_nor_read(self):
         no_links, no_totem = '--no-collector.links', '--no-collector.totem'
