@@ -6,6 +6,7 @@ If the two nodes are separated, it votes for one of them. Corosync does not anno
 """
 
 import json
+import subprocess
 import sys
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
@@ -42,6 +43,11 @@ class QdeviceTest(case.ClusterCase):
         super().setUp()
         self.device.start_arbiter()
         self.device.start_voting()
+
+    def test_the_cut_of_a_node_cannot_take_the_hardware_address_of_qnetd_with_it(self):
+        links = json.loads(subprocess.check_output(self.lab.switch_command('ip', '-json', 'link')))
+        own, = (link['address'] for link in links if link['ifname'] == 'link0')
+        self.assertEqual([link['ifname'] for link in links if link['address'] == own], ['link0'])
 
     def test_a_device_that_votes_is_shown_on_each_node(self):
         for node in self.lab.nodes:

@@ -66,7 +66,7 @@ class Cluster:
         self._qnetds = []
         self._disks = {}
         self._switch = EmptyNetwork()
-        self._on_switch('link add net up type bridge')
+        self._on_switch('link add net up address 02:00:00:00:00:01 type bridge')  # not that of a node's port
         self._on_switch(f'address add {POWER_ADDRESS}/24 dev net')
         with namespaces.network_of(self._switch.holder(1)):
             self._power = socketserver.TCPServer((POWER_ADDRESS, POWER_PORT), self._answer_the_agent)
