@@ -14,6 +14,7 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 import alert_table
 import case
 import faults
+import lab
 import qdevice
 import resets
 from alert_matrix import AlertCase, latest
@@ -36,8 +37,14 @@ def _seconds(fault):
 
 class AllAlertsTest(AlertCase):
     def test_every_fault_raises_only_its_own_alerts(self):
-        found = self.told(faults.ALL, _seconds)
+        possible = []
+        for fault in faults.ALL:
+            with self.subTest(fault.name):
+                lab.skip_unless_built_for(lab.corosync_conf(fault.nodes, fault.links, **fault.conf))
+                possible.append(fault)
+        found = self.told(possible, _seconds)
         if os.environ.get('UPDATE_GOLDEN'):
+            self.assertEqual(len(possible), len(faults.ALL), 'the table needs a corosync that allows each fault')
             outcomes = {fault.name: outcome for fault, outcome in found}
             alert_table.FILE.write_text(alert_table.page(faults.ALL, outcomes), encoding='utf-8')
         self._assert_in_time(found)

@@ -11,14 +11,13 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lone_corosync
-from lab import IS_COROSYNC_2, corosync_conf
+from lab import CLEAR_TEXT, IS_COROSYNC_2, corosync_conf, skip_unless_built_for
 from lone_corosync import LoneCase, findings
 from waiting import wait_until
 
 WATCHDOG = '--fencing.watchdog-timeout=60s'
 NO_COLLECTORS = ('--no-collector.totem', '--no-collector.links')
 DEFAULTS = {'token': None, 'transport': None, 'crypto_cipher': None, 'crypto_hash': None}
-PLAIN = {'crypto_cipher': 'none', 'crypto_hash': 'none'}
 
 
 def device(algorithm='ffsplit', host='10.77.0.100', **more):
@@ -65,10 +64,7 @@ class EachCheck(LoneCase):
 
     def test_not_encrypted_reports_plain_traffic(self):
         self.assertEqual(self.found(conf(3)), {})
-        found = self.found(conf(3, totem=PLAIN), *NO_COLLECTORS)
-        if found is None:
-            self.skipTest('this corosync always encrypts')
-        self.assertEqual(found, {'not_encrypted': 'info'})
+        self.assertEqual(self.found(conf(3, totem=CLEAR_TEXT), *NO_COLLECTORS), {'not_encrypted': 'info'})
 
     def test_flags_turn_checks_off(self):
         slow = conf(3, links=1, totem={'token': 30000})
@@ -117,8 +113,6 @@ class EachCheck(LoneCase):
                 if expected_votes:
                     quorum = {'two_node': int(is_pair), 'expected_votes': nodes + bool(arbiter)}
                 found = self.found(conf(nodes, links=1, totem=totem, quorum=quorum, device=arbiter), *flags)
-                if found is None:
-                    self.skipTest('this corosync has no udpu')
                 advice = {'single_link': 'info'}
                 if is_pair and not two_node:
                     advice['no_fault_tolerance'] = 'info'
@@ -157,7 +151,7 @@ class EachCheck(LoneCase):
                          {'slower_than_watchdog': 'warning'})
 
     def test_suse_on_azure(self):
-        self.assert_no_warning(self.CRMSH | PLAIN | {'token': 30000, 'consensus': 36000, 'transport': 'udpu'},
+        self.assert_no_warning(self.CRMSH | CLEAR_TEXT | {'token': 30000, 'consensus': 36000, 'transport': 'udpu'},
                                expected_votes=True)
 
 
@@ -246,7 +240,7 @@ class Edits(case.ClusterCase):
             'last_man_standing_unsafe': [conf(3, quorum={'last_man_standing': 1})],
             'two_node_without_wait_for_all': [conf(2, quorum={'two_node': 1, 'wait_for_all': 0})],
             'single_link': [conf(2, links=1, **self.CONF)],
-            'not_encrypted': [conf(2, totem=PLAIN, **self.CONF)],
+            'not_encrypted': [conf(2, totem=CLEAR_TEXT, **self.CONF)],
         }
         only_in_force = ('no_fault_tolerance', 'even_votes', 'single_link', 'not_encrypted')
         table = pathlib.Path(__file__).resolve().parents[2] / 'exporter/checks/table.cpp'
@@ -258,6 +252,7 @@ class Edits(case.ClusterCase):
         cases = [(check, text) for check, texts in edits.items() for text in texts]
         for number, (check, text) in enumerate(cases, start=1400):
             with self.subTest(check, number=number):
+                skip_unless_built_for(text)
                 said = self.finding_about(exporter, text.replace('totem {', 'totem {\nip_version: ipv4'), number)
                 is_warning = severities[check] == 'warning'
                 self.assertEqual(re.findall(r'fails the check (\w+)', said), [] if check in only_in_force else [check],

@@ -9,7 +9,7 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 import lone_corosync
-from lab import IS_COROSYNC_2, corosync_conf, entry_of
+from lab import IS_COROSYNC_2, UDPU, corosync_conf, entry_of, skip_unless_built_for
 from waiting import every, wait_until
 
 OFTEN = '--corosync.poll-interval=200ms'
@@ -131,10 +131,9 @@ class Loopback(NodeListCase):
             self.assert_says(self.start_exporter(1), 'loopback_address', 'node2 has the loopback address 127.0.0.2')
 
     def test_without_knet(self):
-        conf = self.lab.conf(totem={'transport': 'udpu', 'crypto_cipher': 'none', 'crypto_hash': 'none'})
-        with self.started(conf, '127.0.0.1') as status:  # with 127.0.1.1, it never answers
-            if status == BAD_CONFIGURATION:
-                self.skipTest('this corosync has no udpu')
+        conf = self.lab.conf(totem=UDPU)
+        skip_unless_built_for(conf)
+        with self.started(conf, '127.0.0.1'):  # with 127.0.1.1, it never answers
             self.assert_says(self.start_exporter(1), 'loopback_address', 'Corosync got it for the name node1')
 
 

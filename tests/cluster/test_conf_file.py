@@ -12,7 +12,7 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 import case
 import lone_corosync
 from exposition import Page
-from lab import IS_COROSYNC_2, UDPU, Status, corosync_conf, entry_of
+from lab import IS_COROSYNC_2, UDPU, Status, corosync_conf, entry_of, skip_unless_built_for
 from lone_corosync import LoneCase
 
 ABOUT_THE_FILE = {'will_not_start', 'restart_changes'}
@@ -119,6 +119,10 @@ def variants(conf):
 
 
 class ConfFileTest(LoneCase):
+    def started(self, text):
+        skip_unless_built_for(text)
+        return lone_corosync.started(self.lab, 1, text)
+
     def about_the_file(self, *flags):
         return lone_corosync.findings_once(self.lab, 1, *flags).keys() & ABOUT_THE_FILE
 
@@ -144,6 +148,7 @@ class ConfFileTest(LoneCase):
                     accepted[name] = text
                     continue
                 with self.subTest(refused=name):
+                    skip_unless_built_for(text)
                     self.assertIn('will_not_start', self.about_the_file(f'--corosync.config-file={file}'))
         self.assertLessEqual({'CRLF', 'comments', 'repeated sections'}, accepted.keys())
         self.assertNotIn('a missing brace', accepted)
@@ -181,7 +186,7 @@ class ConfFileTest(LoneCase):
         for name, (totem, interface) in files.items():
             text = corosync_conf(2, totem=totem, quorum={'two_node': 1}, votes={1: 1, 2: 1})
             text += f'totem {{\ninterface {{\n{interface}\n}}\n}}\n' if interface else ''
-            with self.subTest(name), lone_corosync.started(self.lab, 1, text):
+            with self.subTest(name), self.started(text):
                 self.assertEqual(self.about_a_copy(text), set())
                 checksum = re.search(r'(?m)^corosync_config_checksum .*', self.once())[0]
                 self.assertIsNotNone(self.lab.run(1, 'corosync-cfgtool', '-R'))
@@ -215,7 +220,7 @@ class ConfFileTest(LoneCase):
                 ('pcs with a device', corosync_conf(2, totem=pcs, device=device), 107351283341545),
                 ('udpu', corosync_conf(3, totem=plain | {'transport': 'udpu', 'netmtu': 1400}), 123640176568557),
                 ('multicast', corosync_conf(3, totem=plain | {'transport': 'udp'}), 219531842668708)):
-            with self.subTest(name), lone_corosync.started(self.lab, 1, text):
+            with self.subTest(name), self.started(text):
                 self.assertEqual(Page(self.once()).value('corosync_config_checksum'), checksum)
 
     def once(self):

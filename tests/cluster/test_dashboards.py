@@ -404,7 +404,7 @@ class SplitTest(DashboardsCase):
 class UnsettledTest(DashboardsCase):
     """With udpu, a node behind a firewall does not even hear itself. It forms no ring, and stays quorate."""
 
-    CONF = {'totem': lab.UDPU}
+    CONF = {'totem': lab.UDPU} if lab.HAS_UDPU else {}
 
     def test_a_prometheus_without_exporters_shows_nothing_as_good(self):
         self._watch(NO_EXPORTER)
@@ -425,6 +425,7 @@ class UnsettledTest(DashboardsCase):
                    'only the healthy cluster has the good line')
 
     def test_a_quorum_that_is_out_of_date_is_not_green(self):
+        lab.skip_unless_built_for(self.lab.conf(totem=lab.UDPU))
         self._start()
         self._expect(missing=set(), verdict=1, spare=1, state='Fine')
         zeros = dict.fromkeys(('Without quorum', 'At risk', 'Flapping', 'Missing members', 'Silent nodes'), {'0'})

@@ -15,7 +15,7 @@ import case
 import lone_corosync
 import namespaces
 from configuration_card import card, findings
-from lab import IS_COROSYNC_2, corosync_conf
+from lab import CLEAR_TEXT, IS_COROSYNC_2, corosync_conf, skip_unless_built_for
 from waiting import wait_until
 
 APPLY = ', or apply it.'
@@ -37,6 +37,7 @@ def device(votes=1, heuristics='off', **net):
 class EditsTest(lone_corosync.LoneCase):
     @contextlib.contextmanager
     def running(self, text, **how):
+        skip_unless_built_for(text)
         with lone_corosync.started(self.lab, 1, text):
             self.exporter = self.start_exporter(1, **how)
             self.edits = 0
@@ -64,7 +65,6 @@ class EditsTest(lone_corosync.LoneCase):
         return said
 
     def test_a_file_without_its_provider_is_held_back(self):
-        plain = {'crypto_cipher': 'none', 'crypto_hash': 'none'}
         with self.running(conf(3)):
             for text in (conf(3, provider=False), conf(3).replace('provider:', 'provder:'),
                          conf(3).replace('quorum {', 'qourum {')):
@@ -72,8 +72,10 @@ class EditsTest(lone_corosync.LoneCase):
             self.assertNotIn('split', self.assert_verdict(conf(3).replace('corosync_votequorum', 'votequorum'),
                                                           HELD_BACK, 'will_not_start'))
             self.assert_verdict(conf(3), APPLY)
-        with self.running(conf(3, totem=plain)):
-            self.assertRegex(self.card_for(conf(3, totem=plain, provider=False))['not_encrypted'],
+
+    def test_not_encrypted_has_no_steps_for_a_file_without_its_provider(self):
+        with self.running(conf(3, totem=CLEAR_TEXT)):
+            self.assertRegex(self.card_for(conf(3, totem=CLEAR_TEXT, provider=False))['not_encrypted'],
                              'First correct the edited file, which has no quorum provider.$')
 
     def test_a_second_vote_beside_ffsplit_is_named_and_not_held_back(self):

@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """The exporter reads keys by name, so its table must have each one that corosync and its quorum device have."""
 
+import os
 import pathlib
 import re
-import shutil
 import sys
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
@@ -12,7 +12,7 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 import case
 import health
 from configurations import Configuration
-from lab import IS_COROSYNC_2
+from lab import IS_COROSYNC_2, skip_unless_built_for
 from waiting import wait_until
 
 SOURCES = pathlib.Path(__file__).resolve().parents[2] / 'exporter/config'
@@ -55,6 +55,12 @@ def vendors_files():
     }
 
 
+def compiled(name):
+    """The bytes of a program. tests/versions puts a script of the same name before it."""
+    files = (pathlib.Path(directory, name) for directory in os.get_exec_path())
+    return next(content for file in files if file.exists() and (content := file.read_bytes()).startswith(b'\x7fELF'))
+
+
 class KnownKeysTest(case.ClusterCase):
     NODES = 1
 
@@ -67,13 +73,15 @@ class KnownKeysTest(case.ClusterCase):
 
     def test_the_table_has_each_key_of_the_vendors_files(self):
         for name, file in vendors_files().items():
-            self.lab.restart(file.text())
-            self.assertEqual(self.lacking(), set(), name)
-            self.lab.reload(file.text())
-            self.assertEqual(self.lacking(), set(), f'{name}, after a reload')
+            with self.subTest(name):
+                skip_unless_built_for(file.text())
+                self.lab.restart(file.text())
+                self.assertEqual(self.lacking(), set())
+                self.lab.reload(file.text())
+                self.assertEqual(self.lacking(), set(), 'after a reload')
 
     def test_the_table_has_each_key_in_the_program_of_the_quorum_device(self):
-        program = pathlib.Path(shutil.which('corosync-qdevice')).read_bytes().decode('latin-1')
+        program = compiled('corosync-qdevice').decode('latin-1')
         used = set(re.findall(r'\0(quorum\.device\.[a-z_.]*[a-z])(?=\0)', program))
         self.assertIn('quorum.device.net.host', used)
         self.assertEqual(used - set(re.findall(r'"([\w.]+)"', (SOURCES / 'known_keys.h').read_text())), set())

@@ -5,7 +5,6 @@
 import re
 import sys
 import time
-import unittest
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
 
@@ -141,11 +140,10 @@ class LinksTest(health.HealthCase):
 
     def test_a_path_that_drops_large_packets_lowers_the_mtu_of_the_sender(self):
         # By default, knet searches the MTU only every 30 s; with encryption, a search takes minutes.
-        plain = {'crypto_cipher': 'none', 'crypto_hash': 'none'}
-        if lab.refuses('Invalid cipher type', **plain):
-            self.skipTest('this corosync requires encryption')
-        self.lab.restart(lab.corosync_conf(len(self.lab.nodes), len(self.lab.links),
-                                           totem={'knet_pmtud_interval': 1, **plain}))
+        conf = lab.corosync_conf(len(self.lab.nodes), len(self.lab.links),
+                                 totem={'knet_pmtud_interval': 1} | lab.CLEAR_TEXT)
+        lab.skip_unless_built_for(conf)
+        self.lab.restart(conf)
         exporters = [self.start_polling_exporter(node) for node in (1, 2)]
 
         def mtus():
@@ -245,12 +243,6 @@ class NoLinksTest(health.HealthCase):
     NODES = 2
     TRANSPORT = 'udpu'
     CONF = {'totem': {'transport': TRANSPORT, 'crypto_cipher': None, 'crypto_hash': None}}
-
-    @classmethod
-    def setUpClass(cls):
-        if lab.refuses('Invalid transport type', transport=cls.TRANSPORT):
-            raise unittest.SkipTest(f'corosync was built without {cls.TRANSPORT}')
-        super().setUpClass()
 
     def test_without_links_there_are_no_link_metrics_and_no_errors(self):
         exporter = self.start_polling_exporter(1)

@@ -10,11 +10,11 @@ sys.path.insert(0, f'{sys.path[0]}/../harness')
 
 import case
 from configuration_card import findings
-from lab import IS_COROSYNC_2, UDPU, entry_of
+from lab import CLEAR_TEXT, HAS_CLEAR_TEXT, IS_COROSYNC_2, UDPU, entry_of
 from maintenance import MaintenanceCase
 from waiting import wait_until
 
-PLAIN = {'crypto_cipher': 'none', 'crypto_hash': 'none'}  # so that not_encrypted has steps, too
+PLAIN = CLEAR_TEXT if HAS_CLEAR_TEXT else {}  # so that not_encrypted has steps, too
 RELOADS = 'cfgtool -R'  # the edited file; an undo has other words
 RELOAD_STEPS = 'corosync -t, as root on every member.*cfgtool -R'
 SLIPS = (('ring0_addr: 10.77.0.2', 'ring0_adr: 10.77.0.2'), ('nodeid: 2', 'nodeid: 3'),

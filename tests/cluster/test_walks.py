@@ -24,6 +24,7 @@ import configurations
 import exporter
 import qdevice
 from exposition import Page
+from lab import skip_unless_built_for
 from maintenance import SCRIPT
 from waiting import run, wait_until
 
@@ -148,6 +149,7 @@ class WalkTest(case.ClusterCase):
         for name, style in styles.items():
             chance = self.admin.random = random.Random(f'{seed} {name}')
             with self.subTest(f'COROSYNC_EXPORTER_WALK="{seed}:{steps}:{name}"'):
+                skip_unless_built_for(style.text())
                 print(f'\n{name}:', end='', flush=True)
                 self.admin.start_cluster(style)
                 for node in administrator.NODES:

@@ -13,7 +13,7 @@ import pathlib
 import re
 import shutil
 import subprocess
-import tempfile
+import unittest
 
 from waiting import run, wait_until
 
@@ -24,8 +24,9 @@ PROGRAM = pathlib.Path(__file__).resolve().parents[2] / 'deploy' / 'lab'
 SETTLE_SECONDS = 40
 
 
-# For the section totem. This transport cannot encrypt.
-UDPU = {'transport': 'udpu', 'crypto_cipher': 'none', 'crypto_hash': 'none'}
+# For the section totem.
+CLEAR_TEXT = {'crypto_cipher': 'none', 'crypto_hash': 'none'}
+UDPU = {'transport': 'udpu'} | CLEAR_TEXT  # this transport cannot encrypt
 
 # The token and the messages that form a ring are shorter than this, the first message of a sync is longer.
 SYNC_BYTES = 400
@@ -36,14 +37,20 @@ NEW_RING = 'A new membership'
 SYNCED = 'Completed service synchronization'
 
 
-def _is_corosync_2():
+def _version_and_features():
     corosync = shutil.which('corosync', path=os.environ['PATH'] + ':/usr/sbin:/sbin')
-    return bool(corosync) and b"version '2." in subprocess.run([corosync, '-v'], capture_output=True).stdout
+    return subprocess.run([corosync, '-v'], capture_output=True, text=True).stdout if corosync else ''
 
+
+_BUILD = _version_and_features()
 
 # With `tests/versions --corosync DIR`. Its keys, its log and the output of its tools differ.
-IS_COROSYNC_2 = _is_corosync_2()
+IS_COROSYNC_2 = "version '2." in _BUILD
 LOGS_WHOLE_SECONDS = IS_COROSYNC_2 or os.environ.get('COROSYNC_LAB_TIMESTAMP') == 'on'
+
+# The default build of corosync 3.2 has neither.
+HAS_CLEAR_TEXT = 'enforce_encryption' not in _BUILD
+HAS_UDPU = 'without_udpu' not in _BUILD  # and udp
 
 
 class Lab:
@@ -505,15 +512,14 @@ def entry_of(node, conf):
     return re.search(rf'    node \{{[^}}]*name: node{node}\n[^}}]*\}}\n', conf)[0]
 
 
-def refuses(complaint, **totem):
-    """Whether this machine's corosync rejects these totem settings with that message, because it was built
-    without a library that they need."""
-    with tempfile.NamedTemporaryFile('w', suffix='.conf') as conf:
-        conf.write(conf_lines({'totem': {'version': 2, **totem}}, ''))
-        conf.flush()
-        # This configuration has more errors, but corosync reports this one first.
-        done = subprocess.run(['corosync', '-t', '-c', conf.name], capture_output=True, text=True)
-    return complaint in done.stdout + done.stderr
+def skip_unless_built_for(conf):
+    """Skips the class, test or subtest if this corosync.conf asks for clear text, udp or udpu, and corosync was built
+    without it."""
+    said = dict(re.findall(r'^\s*(\w+): (\w+)', conf, re.MULTILINE))
+    if not HAS_UDPU and said.get('transport') in ('udp', 'udpu'):
+        raise unittest.SkipTest(f'this corosync was built without {said["transport"]}')
+    if not HAS_CLEAR_TEXT and said.get('crypto_cipher', said.get('secauth')) in ('none', 'off'):
+        raise unittest.SkipTest('this corosync requires encryption')
 
 
 def conf_lines(section, indent=''):

@@ -9,7 +9,7 @@ import subprocess
 import case
 import exporter
 from exposition import Page
-from lab import Status
+from lab import Status, skip_unless_built_for
 from waiting import wait_until
 
 START_SECONDS = 20
@@ -65,8 +65,7 @@ class LoneCase(case.ClusterCase):
         self.lab.stop(1)
 
     def found(self, text, *flags):
+        skip_unless_built_for(text)
         with started(self.lab, 1, text) as status:
-            if not isinstance(status, Status) and 'crypto_cipher: aes' not in text and 'secauth: on' not in text:
-                return None  # corosync may be built without udpu and unencrypted traffic
             self.assertIsInstance(status, Status, 'corosync must start')
             return findings_once(self.lab, 1, *flags)
