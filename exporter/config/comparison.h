@@ -20,6 +20,7 @@ struct Nodes {
   std::optional<model::NodeId> self{};
   std::optional<std::uint32_t> own_votes{};
   std::map<model::LinkId, std::string> addresses{};
+  std::optional<bool> encrypt_by_default{};  // see crypto_default.h
   bool operator==(const Nodes&) const = default;
 };
 

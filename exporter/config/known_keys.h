@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The settings that corosync knows, from 2.4 to its main branch after 3.1.10.
+// The settings that corosync knows, from 2.4 to 3.2.
 //
 // The exporter asks for each of them by name, and NEVER lists keys. A cmap iterator rests on a key
 // between two calls (libqb's trie.c). If that key is deleted twice meanwhile, by two reloads or by

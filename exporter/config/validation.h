@@ -20,7 +20,8 @@ namespace corosync_exporter::config {
 [[nodiscard]] std::optional<model::FileError> address_error_in(const File& file);
 // The first name that has no address. Empty if there is none.
 [[nodiscard]] std::string unresolved_in(const File& file);
-// Of the other checks that follow the parser.
-[[nodiscard]] std::optional<model::FileError> start_error_in(const File& file, const Keys& loaded);
+// Of the other checks that follow the parser. For `must_encrypt`, see crypto_default.h.
+[[nodiscard]] std::optional<model::FileError> start_error_in(const File& file, const Keys& loaded,
+                                                             bool must_encrypt = false);
 
 }  // namespace corosync_exporter::config

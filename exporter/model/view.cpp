@@ -214,6 +214,14 @@ const Totem* View::totem() const {
   return known_.configuration && state_.present->totem ? &*state_.present->totem : nullptr;
 }
 
+std::optional<Crypto> View::crypto() const {
+  if (const RunningConfiguration* const running = running_configuration();
+      running != nullptr && running->crypto) {
+    return running->crypto;
+  }
+  return totem() != nullptr ? totem()->settings.crypto : std::nullopt;
+}
+
 bool View::has_many_retransmits() const {
   return totem() != nullptr && state_.present->retransmits.are_many();
 }

@@ -96,6 +96,8 @@ class View {
   // Only corosync 2 has them.
   [[nodiscard]] const RedundantRings& redundant_rings() const;
   [[nodiscard]] const Totem* totem() const;
+  // In force. Only the collector `totem` shows what corosync does by default.
+  [[nodiscard]] std::optional<Crypto> crypto() const;
   [[nodiscard]] bool has_many_retransmits() const;
   [[nodiscard]] const Clients* clients() const;
 

@@ -57,6 +57,9 @@ Json answer_object(const model::Answer& answer, const model::View& view) {
       object["proven_lines"] = next->proven_lines;
     }
   }
+  if (const auto crypto = view.crypto(); crypto && crypto->cipher != "unknown") {
+    object["cipher"] = crypto->cipher;
+  }
   const model::Membership* const membership = view.membership();
   const auto& cluster = view.state().info;
   const auto local_node = view.local_node();

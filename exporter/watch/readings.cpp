@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/clock.h"
+#include "config/defaults.h"
 #include "kernel/sock_diag.h"
 #include "model/settlement.h"
 
@@ -24,13 +25,10 @@ std::size_t least_of(std::size_t links, const Timing& timing) {
   return links <= few ? links : (links + readings - 1) / readings;
 }
 
-// What corosync uses if corosync.conf does not configure encryption: none up to 3.1, and encryption
-// in later versions. If 3.0 encrypts or signs, cmap has lost the keys that say how.
-std::optional<Crypto> default_crypto(bool encrypts, Generation generation) {
-  if (encrypts && generation == Generation::v3_0) {
-    return std::nullopt;
-  }
-  return encrypts ? Crypto{.model = "nss", .cipher = "aes256", .hash = "sha256"}
+// What corosync uses if corosync.conf does not configure encryption; see config/crypto_default.h.
+Crypto default_crypto(bool encrypts, const config::Keys& keys) {
+  const auto model = value_of(keys, "totem.crypto_model", config::Dialect::v3);
+  return encrypts ? Crypto{.model = model.value(), .cipher = "aes256", .hash = "sha256"}
                   : Crypto{.model = "none", .cipher = "none", .hash = "none"};
 }
 
@@ -50,8 +48,12 @@ void Readings::read(const Request& request, SteadyTime now, const Report& report
   const bool asks_cmap = is_asked(Source::cmap, request, now);
   // A reading that was postponed is made in full.
   const bool all_of_cmap = request.statistics || attempts(Source::cmap).due();
-  bool cmap =
-      asks_cmap && try_source(Source::cmap, now, report, [&] { read_cmap(request, report); });
+  bool cmap = asks_cmap && try_source(Source::cmap, now, report, [&] {
+                read_cmap(request, report);
+                if (all_of_cmap && groups_.totem) {
+                  observe_default_crypto(now);
+                }
+              });
   if (is_asked(Source::cfg, request, now) &&
       try_source(Source::cfg, now, report, [&] { read_cfg(now, request.urgent, report); })) {
     succeed(Source::cfg, now, report);
@@ -113,7 +115,7 @@ void Readings::disconnect() {
   knet_addresses_.clear();
   memory_ = std::nullopt;
   cleared_ = {};
-  unconfigured_crypto_.reset();
+  encrypts_by_default_.reset();
   // The next corosync may be of another version.
   refuses_node_status_ = false;
   has_links_ = false;
@@ -277,6 +279,20 @@ config::Observed Readings::observe(const Request& request) {
   return observed;
 }
 
+// The default belongs to the program, so it stays known while corosync.conf overrides it.
+void Readings::observe_default_crypto(SteadyTime now) {
+  if (configuration_->knows_crypto() || generation_ == Generation::v2 ||
+      !StatisticsReader::can_read(generation_)) {
+    return;
+  }
+  const auto encrypts = statistics().encrypts(now, configuration_->reloads());
+  if (generation_ == Generation::v3_0 && encrypts == true) {
+    encrypts_by_default_.reset();  // cmap has lost the keys that say how it encrypts or signs
+  } else if (encrypts && configured_.size() > 1) {  // a lone node sends nothing
+    encrypts_by_default_ = encrypts;
+  }
+}
+
 void Readings::compare_file(const Request& request, const Report& report) {
   if (configuration_->is_outdated()) {  // knet's addresses may be newer than the keys
     report(NextStartRead{.next = NextStart{.file = request.file->path,
@@ -284,7 +300,8 @@ void Readings::compare_file(const Request& request, const Report& report) {
                                            .is_pending = true}});
     return;
   }
-  config::Nodes nodes{.self = self_, .addresses = knet_addresses_};
+  config::Nodes nodes{
+      .self = self_, .addresses = knet_addresses_, .encrypt_by_default = encrypts_by_default_};
   nodes.addresses.insert(configuration_->addresses().begin(), configuration_->addresses().end());
   if (votes_ && self_ && votes_->nodes.contains(*self_)) {
     nodes.own_votes = votes_->nodes.at(*self_).votes;
@@ -361,7 +378,6 @@ StatisticsReader& Readings::statistics() {
 }
 
 void Readings::read_statistics(When when, SteadyTime until, const Report& report) {
-  const SteadyTime now = when.now;
   Totem totem{.records_pauses = false};
   if (StatisticsReader::can_read(generation_)) {
     totem = groups_.totem ? statistics().totem(when) : statistics().ring_counters(when);
@@ -376,13 +392,9 @@ void Readings::read_statistics(When when, SteadyTime until, const Report& report
         looked_for_->is_pending) {
       totem.settings.checksum.reset();  // the file may have lines that cmap has lost
     }
-    if (!totem.settings.crypto && generation_ != Generation::v2 && statistics_) {
-      if (const auto encrypts = statistics_->encrypts(now)) {  // a first reading cannot tell
-        unconfigured_crypto_ = default_crypto(*encrypts, generation_);
-      }
-      totem.settings.crypto = unconfigured_crypto_;
-    } else {
-      unconfigured_crypto_.reset();
+    if (!totem.settings.crypto && encrypts_by_default_) {
+      const config::Keys none;
+      totem.settings.crypto = default_crypto(*encrypts_by_default_, memory_ ? memory_->keys : none);
     }
     report(TotemRead{.totem = std::move(totem)});
   }

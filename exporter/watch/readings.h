@@ -101,6 +101,7 @@ class Readings {
   void read_cmap(const Request& request, const Report& report);
   [[nodiscard]] config::Observed observe(const Request& request);
   void read_votes_again(const Request& request);
+  void observe_default_crypto(SteadyTime now);
   void compare_file(const Request& request, const Report& report);
   [[nodiscard]] model::Shared<model::NextStart> with_located_device(
       model::Shared<model::NextStart> next);
@@ -148,10 +149,10 @@ class Readings {
   config::NextStartCache next_start_;
   ClearedCounters cleared_;
   config::DeviceLocator device_;
-  config::DeviceLocator next_device_;                 // if corosync.conf has another host
-  std::optional<model::Crypto> unconfigured_crypto_;  // in force if the configuration does not say
-  std::vector<model::NodeId> configured_;             // nodes in the nodelist
-  std::vector<model::LinkId> links_;                  // to the other nodes
+  config::DeviceLocator next_device_;        // if corosync.conf has another host
+  std::optional<bool> encrypts_by_default_;  // if the configuration does not say
+  std::vector<model::NodeId> configured_;    // nodes in the nodelist
+  std::vector<model::LinkId> links_;         // to the other nodes
   // Nodes that knet does not know, for example because their address is invalid. Corosync warns in
   // its log each time it is asked about one.
   std::map<model::NodeId, Attempts> strangers_;

@@ -161,14 +161,21 @@ Totem StatisticsReader::totem(When when) {
   return totem;
 }
 
-// While knet encrypts, each token increases the counter. If a reload turns encryption off, the
-// counter keeps its value.
-std::optional<bool> StatisticsReader::encrypts(SteadyTime now) {
+// While knet encrypts, each token and each ping increases the counter. If a reload turns encryption
+// off, the counter keeps its value. That takes effect some messages after the reload, so the count
+// of the reading that first sees a reload is of no use.
+std::optional<bool> StatisticsReader::encrypts(SteadyTime now,
+                                               std::optional<std::uint64_t> reloads) {
   constexpr auto without_token = 2s;  // an idle ring holds the token for some tenths of a second
+  if (const auto known = std::exchange(reloads_, reloads); known && known != reloads) {
+    encrypted_packets_.reset();
+    last_encrypted_.reset();
+    return std::nullopt;
+  }
   const std::uint64_t packets = cmap_.number("stats.knet.handle.tx_crypt_packets").value_or(0);
   const auto before = std::exchange(encrypted_packets_, packets);
-  if (packets == 0) {
-    return false;
+  if (packets == 0 || reloads == 0U) {
+    return packets > 0;
   }
   if (!before) {
     counted_since_ = now;

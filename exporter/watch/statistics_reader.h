@@ -56,9 +56,10 @@ class StatisticsReader {
   // Only the values that model::activity_of needs.
   [[nodiscard]] model::Totem ring_counters(When when);
 
-  // Whether knet encrypts its traffic, judged by its count of encrypted packets up to `now`. Empty
-  // until readings show it: a change of the count, or none for two seconds. REQUIRES: corosync 3.
-  [[nodiscard]] std::optional<bool> encrypts(SteadyTime now);
+  // Whether knet encrypts its traffic, judged by its count of encrypted packets up to `now`. If
+  // corosync has had `reloads`, it is empty until readings show it: a change of the count, or none
+  // for two seconds. REQUIRES: corosync 3.
+  [[nodiscard]] std::optional<bool> encrypts(SteadyTime now, std::optional<std::uint64_t> reloads);
 
   [[nodiscard]] bool runs_knet();
 
@@ -85,6 +86,7 @@ class StatisticsReader {
   model::LinkId last_read_{};                         // node 0 means none
   std::vector<model::SchedulingPause> pauses_;        // from the last reading
   std::optional<std::uint64_t> encrypted_packets_{};  // at the previous reading
+  std::optional<std::uint64_t> reloads_{};            // the same
   SteadyTime counted_since_{};                        // the first reading with such packets
   std::optional<SteadyTime> last_encrypted_{};
 };

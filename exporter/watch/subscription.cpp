@@ -134,7 +134,7 @@ void Subscription::subscribe_to_quorum_v0(Calls& calls) {
 }
 
 void Subscription::subscribe_to_votequorum(Calls& calls) {
-#ifdef VOTEQUORUM_QDEVICE_EXTRA_NODEINFO_MAXSIZE  // corosync after 3.1.10
+#ifdef VOTEQUORUM_QDEVICE_EXTRA_NODEINFO_MAXSIZE  // corosync 3.2
   constexpr auto initialize = votequorum_model_initialize;
   votequorum_model_v1_data_t callbacks{};
   callbacks.model = VOTEQUORUM_MODEL_V1;

@@ -8,7 +8,7 @@ using namespace model;
 namespace {
 
 constexpr NodeId own_node{0};  // votequorum_getinfo(3): 0 asks about the node itself
-// Two, and after 3.1.10 one for the quorum device of each node (PROCESSOR_COUNT_MAX).
+// Two, and from 3.2 on one for the quorum device of each node (PROCESSOR_COUNT_MAX).
 constexpr int most_callbacks = 400;
 
 NodeVotes node_votes(const votequorum_info& info) {

@@ -223,7 +223,7 @@ struct Connection {
   quorum_notification_fn_t quorum_v0_callback = nullptr;  // if it is set, the model is V0
   std::uint64_t votequorum_context = 0;
   votequorum_callbacks_t votequorum_callbacks{};
-#ifdef VOTEQUORUM_QDEVICE_EXTRA_NODEINFO_MAXSIZE  // corosync after 3.1.10
+#ifdef VOTEQUORUM_QDEVICE_EXTRA_NODEINFO_MAXSIZE  // corosync 3.2
   votequorum_qdevice_extra_info_fn_t device_info_callback{};
 #endif
   cmap_map_t map = CMAP_MAP_ICMAP;
@@ -688,7 +688,7 @@ auto votequorum_expected_votes() {
   };
 }
 
-#ifdef VOTEQUORUM_QDEVICE_EXTRA_NODEINFO_MAXSIZE  // corosync after 3.1.10
+#ifdef VOTEQUORUM_QDEVICE_EXTRA_NODEINFO_MAXSIZE  // corosync 3.2
 auto votequorum_device_info(std::uint32_t node, const std::string& info) {
   return [=](std::uint64_t handle, const Connection& to) {
     return [=, info = std::string{info}, context = to.votequorum_context,
@@ -815,7 +815,7 @@ void send_votequorum_expected_votes() {
       [](Corosync& it) { it.send(Service::votequorum, votequorum_expected_votes()); });
 }
 
-#ifdef VOTEQUORUM_QDEVICE_EXTRA_NODEINFO_MAXSIZE  // corosync after 3.1.10
+#ifdef VOTEQUORUM_QDEVICE_EXTRA_NODEINFO_MAXSIZE  // corosync 3.2
 void send_votequorum_device_info(std::uint32_t node, const std::string& info) {
   corosync().with_lock(
       [&](Corosync& it) { it.send(Service::votequorum, votequorum_device_info(node, info)); });
@@ -1103,7 +1103,7 @@ cs_error_t votequorum_initialize(votequorum_handle_t* handle, votequorum_callbac
       [&](Connection& connection) { connection.votequorum_callbacks = *callbacks; });
 }
 
-#ifdef VOTEQUORUM_QDEVICE_EXTRA_NODEINFO_MAXSIZE  // corosync after 3.1.10
+#ifdef VOTEQUORUM_QDEVICE_EXTRA_NODEINFO_MAXSIZE  // corosync 3.2
 cs_error_t votequorum_model_initialize(votequorum_handle_t* handle,
                                        const votequorum_model_v1_data_t* callbacks) {
   return corosync().connect(

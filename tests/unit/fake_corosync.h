@@ -93,7 +93,7 @@ void send_quorum_quorum();
 void send_votequorum_nodelist();
 void send_votequorum_quorum();
 void send_votequorum_expected_votes();
-#ifdef VOTEQUORUM_QDEVICE_EXTRA_NODEINFO_MAXSIZE  // corosync after 3.1.10
+#ifdef VOTEQUORUM_QDEVICE_EXTRA_NODEINFO_MAXSIZE  // corosync 3.2
 void send_votequorum_device_info(std::uint32_t node, const std::string& info);
 #endif
 

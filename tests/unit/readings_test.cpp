@@ -10,6 +10,8 @@
 #include <filesystem>
 #include <functional>
 #include <map>
+#include <memory>
+#include <optional>
 #include <ostream>
 #include <string>
 #include <vector>
@@ -402,6 +404,79 @@ TEST_F(ReadingsTest, TheTrafficProvesNoCipherOfAVersionWhoseDefaultIsNone) {
     });
     EXPECT_EQ(all<TotemRead>(read()).at(0).totem.settings.crypto, std::nullopt);
   }
+}
+
+// The fake's configuration has no line about encryption.
+class DefaultCryptoTest : public ReadingsTest {
+ protected:
+  struct Shown {
+    std::optional<Crypto> crypto;
+    std::string error;  // of a file that has only `secauth: off`
+  };
+
+  // The token has passed since the last reading, unless `packets` is the same.
+  Shown read_with(std::uint64_t packets, std::uint64_t reloads = 0) {
+    fake_corosync::change([&](Cluster& cluster) {
+      cluster.statistics["stats.knet.handle.tx_crypt_packets"] = packets;
+      cluster.cmap["runtime.services.cfg.3.rx"] = reloads;
+      cluster.cmap["totem.config_version"] = reloads;
+    });
+    now_ += 5s;
+    Request request = everything();
+    request.file = file_;
+    const std::vector<Event> events = read(request);
+    return {.crypto = all<TotemRead>(events).at(0).totem.settings.crypto,
+            .error = all<NextStartRead>(events).at(0).next->error.value_or(FileError{}).reason};
+  }
+
+  static void set_line(const std::string& name, const std::optional<std::string>& value) {
+    fake_corosync::change([&](Cluster& cluster) {
+      cluster.cmap.erase("totem." + name);
+      if (value) {
+        cluster.cmap["totem." + name] = *value;
+      }
+    });
+  }
+
+  static bool is_refused(const Shown& shown) { return shown.error.contains("encryption off"); }
+
+ private:
+  std::shared_ptr<const config::File> file_ = std::make_shared<const config::File>(config::File{
+      .parsed = config::parse("totem {\nversion: 2\nsecauth: off\n}\n", config::Dialect::v3)});
+};
+
+TEST_F(DefaultCryptoTest, TheFirstReadingGivesItToTheMetricAndToTheComparison) {
+  set_line("crypto_model", "openssl");
+  const Shown shown = read_with(5);
+  EXPECT_EQ(shown.crypto, (Crypto{.model = "openssl", .cipher = "aes256", .hash = "sha256"}));
+  EXPECT_TRUE(is_refused(shown)) << shown.error;
+}
+
+TEST_F(DefaultCryptoTest, ItStaysKnownWhileALineOverridesIt) {
+  read_with(5);
+  set_line("secauth", "on");
+  EXPECT_TRUE(is_refused(read_with(9, 1)));
+}
+
+TEST_F(DefaultCryptoTest, TheLastPacketsOfARemovedLineAreNoDefault) {
+  EXPECT_FALSE(is_refused(read_with(0)));
+  set_line("secauth", "on");
+  EXPECT_FALSE(is_refused(read_with(5, 1)));
+  set_line("secauth", std::nullopt);
+  for (const std::uint64_t packets : {9U, 12U, 12U}) {
+    const Shown shown = read_with(packets, 2);
+    EXPECT_EQ(shown.crypto.value().cipher, "none") << packets;
+    EXPECT_FALSE(is_refused(shown)) << packets;
+  }
+}
+
+TEST_F(DefaultCryptoTest, NothingShowsItOnALoneNode) {
+  fake_corosync::change([](Cluster& cluster) {
+    std::erase_if(cluster.cmap, [](const auto& one) {
+      return one.first.starts_with("nodelist.node.") && !one.first.starts_with("nodelist.node.0.");
+    });
+  });
+  EXPECT_EQ(read_with(0).crypto, std::nullopt);
 }
 
 // ---- Errors -------------------------------------------------------------------------------------

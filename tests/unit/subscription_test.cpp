@@ -171,7 +171,7 @@ TEST_F(SubscriptionTest, ExpectedVotesAreAnEvent) {
   EXPECT_EQ(only<ExpectedVotesNotified>(take()).size(), 1U);
 }
 
-#ifdef VOTEQUORUM_QDEVICE_EXTRA_NODEINFO_MAXSIZE  // corosync after 3.1.10
+#ifdef VOTEQUORUM_QDEVICE_EXTRA_NODEINFO_MAXSIZE  // corosync 3.2
 TEST_F(SubscriptionTest, TheTextOfAQuorumDeviceBecomesOneLine) {
   open();
   fake_corosync::send_votequorum_device_info(2, std::string{"algorithm\n\xff"

@@ -285,6 +285,7 @@ std::vector<Case> cases() {
       {"single_link", three().links({})},
 
       {"not_encrypted", three().crypto(plain()), "neither encrypted nor signed"},
+      {"not_encrypted", three().crypto(plain()), "By default, corosync 3.2 needs encryption"},
       {"not_encrypted", three().crypto(plain("sha256")), "signed, but not encrypted"},
       {"not_encrypted", three().crypto(Crypto{.cipher = "unknown", .hash = "sha256"})},
       {"not_encrypted", three().crypto({})},

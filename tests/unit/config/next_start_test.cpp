@@ -115,6 +115,7 @@ TEST_F(NextStartTest, ACipherThatCorosyncHasLoadedIsNoError) {
   EXPECT_THAT(found(file(text("crypto_cipher: future"))), HasSubstr("must be one of"));
   reload(text("crypto_cipher: future"));
   EXPECT_EQ(found(file(text("crypto_cipher: future"))), "");
+  reload(text("crypto_cipher: future\ncrypto_hash: sha256"));
   EXPECT_THAT(found(file(text("crypto_cipher: aes256"))), HasSubstr("needs a crypto_hash"));
 }
 
