@@ -206,11 +206,12 @@ constexpr auto table = std::to_array<Check>({
     {.name = "not_encrypted",
      .severity = Severity::info,
      .find = not_encrypted,
-     .finds = "The traffic between the nodes is not encrypted. **Change that before you [update to "
-              "corosync 3.2](maintenance.md#an-update-to-corosync-32).** "
-              "Its default build refuses to start without encryption, or with the transports `udp` "
-              "and `udpu`. If the file has no `crypto_` lines, it encrypts, so an updated node "
-              "cannot join the others.",
+     .finds =
+         "The traffic between the nodes is not encrypted. **Change that before you [update to "
+         "corosync 3.2](maintenance.md#an-update-to-corosync-32).** "
+         "Its default build refuses to start without encryption, or with the transports `udp` "
+         "and `udpu`. If the file says nothing about encryption, it encrypts, so an updated node "
+         "cannot join the others.",
      .remedy =
          "If the nodes have no `/etc/corosync/authkey`, create one with corosync-keygen, and copy "
          "it to all nodes. Then [change the file](runbook.md#changes) as the finding advises. "

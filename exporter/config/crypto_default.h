@@ -14,7 +14,7 @@
 namespace corosync_exporter::config {
 
 // Whether `file` is to be judged as by a corosync that enforces encryption. `by_default` is whether
-// the running one was seen to encrypt without being told to.
+// the running one encrypts now without being told to.
 //
 // Where nothing shows it, the defaults of 3.1 count, so that a file which may end the encryption
 // gets its warning. Only a lone node that runs with its default gets the benefit of the doubt.

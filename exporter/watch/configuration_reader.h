@@ -61,11 +61,8 @@ class ConfigurationReader {
   // `crypto` is empty if the keys do not show it.
   [[nodiscard]] model::Settings settings();
 
-  // Two parts of the settings, without a call.
-  [[nodiscard]] bool knows_crypto() const { return known_.value().settings.crypto.has_value(); }
-  [[nodiscard]] std::optional<std::uint64_t> reloads() const {
-    return known_.value().settings.reloads;
-  }
+  // The same without a call, so it may miss a reload that corosync could not parse.
+  [[nodiscard]] const model::Settings& known_settings() const { return known_.value().settings; }
 
   // Both are empty from corosync 3 on.
   [[nodiscard]] std::optional<int> rings();

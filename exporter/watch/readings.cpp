@@ -279,15 +279,19 @@ config::Observed Readings::observe(const Request& request) {
   return observed;
 }
 
-// The default belongs to the program, so it stays known while corosync.conf overrides it.
+// Nothing is kept while the keys name the encryption, so that a wrong conclusion cannot outlast its
+// cause.
 void Readings::observe_default_crypto(SteadyTime now) {
-  if (configuration_->knows_crypto() || generation_ == Generation::v2 ||
+  const Settings& settings = configuration_->known_settings();
+  if (settings.crypto || generation_ == Generation::v2 ||
       !StatisticsReader::can_read(generation_)) {
+    encrypts_by_default_.reset();
     return;
   }
-  const auto encrypts = statistics().encrypts(now, configuration_->reloads());
-  if (generation_ == Generation::v3_0 && encrypts == true) {
-    encrypts_by_default_.reset();  // cmap has lost the keys that say how it encrypts or signs
+  const auto encrypts = statistics().encrypts(now, settings);
+  // Cmap may have lost the keys that turned it on: by any reload of 3.0, or by a rejected one.
+  if (encrypts == true && (generation_ == Generation::v3_0 || !memory_)) {
+    encrypts_by_default_.reset();
   } else if (encrypts && configured_.size() > 1) {  // a lone node sends nothing
     encrypts_by_default_ = encrypts;
   }

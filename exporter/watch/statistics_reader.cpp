@@ -164,28 +164,29 @@ Totem StatisticsReader::totem(When when) {
 // While knet encrypts, each token and each ping increases the counter. If a reload turns encryption
 // off, the counter keeps its value. That takes effect some messages after the reload, so the count
 // of the reading that first sees a reload is of no use.
-std::optional<bool> StatisticsReader::encrypts(SteadyTime now,
-                                               std::optional<std::uint64_t> reloads) {
-  constexpr auto without_token = 2s;  // an idle ring holds the token for some tenths of a second
-  if (const auto known = std::exchange(reloads_, reloads); known && known != reloads) {
+std::optional<bool> StatisticsReader::encrypts(SteadyTime now, const Settings& settings) {
+  // An idle ring holds the token for some tenths of a second. A node that is alone only sends
+  // pings, at least one in each token timeout.
+  const Duration longest_gap = std::max<Duration>(2s, settings.token_timeout.value_or(0s));
+  if (const auto known = std::exchange(reloads_, settings.reloads); known && known != reloads_) {
     encrypted_packets_.reset();
     last_encrypted_.reset();
     return std::nullopt;
   }
   const std::uint64_t packets = cmap_.number("stats.knet.handle.tx_crypt_packets").value_or(0);
   const auto before = std::exchange(encrypted_packets_, packets);
-  if (packets == 0 || reloads == 0U) {
-    return packets > 0;
-  }
-  if (!before) {
-    counted_since_ = now;
-  } else if (*before != packets) {
+  if ((before && packets > before) || (packets > 0 && reloads_ == 0U)) {
     last_encrypted_ = now;
-  }
-  if (last_encrypted_ && now - *last_encrypted_ < without_token) {
     return true;
   }
-  return now - counted_since_ < without_token ? std::nullopt : std::optional{false};
+  if (packets == 0 && before.value_or(0) == 0 && !last_encrypted_) {
+    return false;
+  }
+  if (!before || packets < before) {  // somebody may clear the statistics
+    counted_since_ = now;
+  }
+  const SteadyTime since = std::max(counted_since_, last_encrypted_.value_or(counted_since_));
+  return now - since < longest_gap ? std::nullopt : std::optional{false};
 }
 
 // Corosync records pauses from 2.4.6 and 3.0.4 on, and has no key for them before the first one.

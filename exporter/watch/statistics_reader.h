@@ -56,10 +56,10 @@ class StatisticsReader {
   // Only the values that model::activity_of needs.
   [[nodiscard]] model::Totem ring_counters(When when);
 
-  // Whether knet encrypts its traffic, judged by its count of encrypted packets up to `now`. If
-  // corosync has had `reloads`, it is empty until readings show it: a change of the count, or none
-  // for two seconds. REQUIRES: corosync 3.
-  [[nodiscard]] std::optional<bool> encrypts(SteadyTime now, std::optional<std::uint64_t> reloads);
+  // Whether knet encrypts its traffic, judged by its count of encrypted packets up to `now`. Empty
+  // if this reading does not show it. After a reload, only a rise of the count does, or none for a
+  // token timeout. REQUIRES: corosync 3.
+  [[nodiscard]] std::optional<bool> encrypts(SteadyTime now, const model::Settings& settings);
 
   [[nodiscard]] bool runs_knet();
 

@@ -452,10 +452,27 @@ TEST_F(DefaultCryptoTest, TheFirstReadingGivesItToTheMetricAndToTheComparison) {
   EXPECT_TRUE(is_refused(shown)) << shown.error;
 }
 
-TEST_F(DefaultCryptoTest, ItStaysKnownWhileALineOverridesIt) {
-  read_with(5);
+TEST_F(DefaultCryptoTest, KeysThatARejectedReloadHasDeletedAreNoDefault) {
+  const auto set_status = [](cs_error_t status) {
+    fake_corosync::change([&](Cluster& cluster) {
+      cluster.cmap["config.reload_status"] = static_cast<std::int32_t>(status);
+    });
+  };
+  set_status(CS_ERR_INVALID_PARAM);
+  read_with(5, 1);
+  EXPECT_EQ(read_with(9, 1).crypto, std::nullopt);
+  set_status(CS_OK);
   set_line("secauth", "on");
-  EXPECT_TRUE(is_refused(read_with(9, 1)));
+  EXPECT_FALSE(is_refused(read_with(12, 2)));
+}
+
+TEST_F(DefaultCryptoTest, NeitherRarePingsNorClearedStatisticsEndIt) {
+  fake_corosync::change(
+      [](Cluster& cluster) { cluster.cmap["runtime.config.totem.token"] = std::uint32_t{12'000}; });
+  read_with(5, 1);
+  for (const std::uint64_t packets : {6U, 6U, 6U, 7U, 0U, 0U, 1U}) {
+    EXPECT_EQ(read_with(packets, 1).crypto.value().cipher, "aes256") << packets;
+  }
 }
 
 TEST_F(DefaultCryptoTest, TheLastPacketsOfARemovedLineAreNoDefault) {
@@ -465,9 +482,10 @@ TEST_F(DefaultCryptoTest, TheLastPacketsOfARemovedLineAreNoDefault) {
   set_line("secauth", std::nullopt);
   for (const std::uint64_t packets : {9U, 12U, 12U}) {
     const Shown shown = read_with(packets, 2);
-    EXPECT_EQ(shown.crypto.value().cipher, "none") << packets;
+    EXPECT_NE(shown.crypto.value_or(Crypto{}).cipher, "aes256") << packets;
     EXPECT_FALSE(is_refused(shown)) << packets;
   }
+  EXPECT_EQ(read_with(12, 2).crypto.value().cipher, "none");
 }
 
 TEST_F(DefaultCryptoTest, NothingShowsItOnALoneNode) {

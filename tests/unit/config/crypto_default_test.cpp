@@ -43,8 +43,8 @@ std::string found(const Running& running, const std::string& lines, bool is_read
 }
 
 TEST(CryptoDefaultTest, ALineThatRepeatsAnEnforcedDefaultChangesNothing) {
-  for (const Running& running : {Running{"", true}, Running{both, true},
-                                 Running{"crypto_cipher: aes256"}, Running{.nodes = 1}}) {
+  for (const Running& running :
+       {Running{"", true}, Running{"crypto_cipher: aes256"}, Running{.nodes = 1}}) {
     for (const std::string& lines :
          {std::string{}, both, std::string{"secauth: on"}, std::string{"crypto_cipher: aes256"},
           std::string{"crypto_hash: sha256"}}) {
