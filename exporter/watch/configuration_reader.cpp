@@ -426,6 +426,13 @@ std::optional<std::uint64_t> ConfigurationReader::runtime(const std::string& key
   return runtime_.at(key);
 }
 
+bool ConfigurationReader::may_encrypt_by_default() {
+  if (!may_encrypt_by_default_) {
+    may_encrypt_by_default_ = generation_ >= Generation::v3_1 && !is_before_3_2(cmap_);
+  }
+  return *may_encrypt_by_default_;
+}
+
 std::optional<int> ConfigurationReader::rings() {
   return generation_ == Generation::v2 ? corosync2::count_rings(cmap_) : std::nullopt;
 }

@@ -68,6 +68,9 @@ class ConfigurationReader {
   [[nodiscard]] std::optional<int> rings();
   [[nodiscard]] model::RedundantRings redundant_rings();
 
+  // Whether it may be a build of 3.2 that encrypts without any line. It asks only once.
+  [[nodiscard]] bool may_encrypt_by_default();
+
   [[nodiscard]] Generation generation() const noexcept { return generation_; }
   [[nodiscard]] int descriptor() const noexcept { return cmap_.descriptor(); }
 
@@ -96,6 +99,7 @@ class ConfigurationReader {
   std::set<std::size_t> positions_;   // that a file has in its node list
   std::optional<config::Keys> file_;  // of the last see_file()
 
+  std::optional<bool> may_encrypt_by_default_;
   std::optional<Known> known_;
   bool is_outdated_ = false;
   model::Shared<config::InForce> memory_;

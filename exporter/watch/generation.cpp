@@ -19,6 +19,12 @@ Generation find_generation(CmapReader& icmap) {
   throw too_old("cmap_get");
 }
 
+// Votequorum got its fifth kind of message in 3.2.0.
+bool is_before_3_2(CmapReader& icmap) {
+  return icmap.number("runtime.services.votequorum.3.rx") &&
+         !icmap.number("runtime.services.votequorum.4.rx");
+}
+
 CorosyncError too_old(std::string_view call) {
   return {call, CS_ERR_VERSION, "the exporter needs corosync 2.4 or newer"};
 }

@@ -26,6 +26,10 @@ enum class Generation { v2, v3_0, v3_1 };  // v3_1 includes all later versions
 // too_old() for a corosync that has the keys of no generation.
 [[nodiscard]] Generation find_generation(CmapReader& icmap);
 
+// Whether it is sure that corosync is older than 3.2, and so sends clear text by default from 3.0
+// on. Only a running votequorum shows that. REQUIRES and throws the same.
+[[nodiscard]] bool is_before_3_2(CmapReader& icmap);
+
 [[nodiscard]] constexpr config::Dialect dialect_of(Generation generation) {
   return generation == Generation::v2 ? config::Dialect::v2 : config::Dialect::v3;
 }

@@ -288,12 +288,17 @@ void Readings::observe_default_crypto(SteadyTime now) {
     encrypts_by_default_.reset();
     return;
   }
+  const bool is_possible = configuration_->may_encrypt_by_default();
   const auto encrypts = statistics().encrypts(now, settings);
-  // Cmap may have lost the keys that turned it on: by any reload of 3.0, or by a rejected one.
-  if (encrypts == true && (generation_ == Generation::v3_0 || !memory_)) {
-    encrypts_by_default_.reset();
-  } else if (encrypts && configured_.size() > 1) {  // a lone node sends nothing
+  if (!encrypts || (is_possible && configured_.size() < 2)) {  // a lone node sends nothing
+    return;
+  }
+  // Lines that cmap has lost may still act: after any reload of 3.0, and after one that is rejected
+  // or not finished.
+  if (!*encrypts || (is_possible && settings.last_reload_succeeded != false)) {
     encrypts_by_default_ = encrypts;
+  } else if (encrypts_by_default_ == false) {
+    encrypts_by_default_.reset();
   }
 }
 

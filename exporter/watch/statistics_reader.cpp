@@ -176,7 +176,7 @@ std::optional<bool> StatisticsReader::encrypts(SteadyTime now, const Settings& s
   const std::uint64_t packets = cmap_.number("stats.knet.handle.tx_crypt_packets").value_or(0);
   const auto before = std::exchange(encrypted_packets_, packets);
   if ((before && packets > before) || (packets > 0 && reloads_ == 0U)) {
-    last_encrypted_ = now;
+    last_encrypted_ = std::max(now, current_moment().steady);  // corosync may have been frozen
     return true;
   }
   if (packets == 0 && before.value_or(0) == 0 && !last_encrypted_) {

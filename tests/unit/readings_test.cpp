@@ -409,6 +409,8 @@ TEST_F(ReadingsTest, TheTrafficProvesNoCipherOfAVersionWhoseDefaultIsNone) {
 // The fake's configuration has no line about encryption.
 class DefaultCryptoTest : public ReadingsTest {
  protected:
+  DefaultCryptoTest() { set_kinds_of_messages(5); }
+
   struct Shown {
     std::optional<Crypto> crypto;
     std::string error;  // of a file that has only `secauth: off`
@@ -435,6 +437,15 @@ class DefaultCryptoTest : public ReadingsTest {
       if (value) {
         cluster.cmap["totem." + name] = *value;
       }
+    });
+  }
+
+  // Of votequorum: five from corosync 3.2 on.
+  static void set_kinds_of_messages(int count) {
+    fake_corosync::change([&](Cluster& cluster) {
+      cluster.cmap["runtime.services.votequorum.3.rx"] = std::uint64_t{0};
+      cluster.cmap["runtime.services.votequorum.4.rx"] = std::uint64_t{0};
+      cluster.cmap.erase("runtime.services.votequorum." + std::to_string(count) + ".rx");
     });
   }
 
@@ -466,6 +477,33 @@ TEST_F(DefaultCryptoTest, KeysThatARejectedReloadHasDeletedAreNoDefault) {
   EXPECT_FALSE(is_refused(read_with(12, 2)));
 }
 
+TEST_F(DefaultCryptoTest, NoTrafficMakesItThatOfACorosyncBefore32) {
+  set_kinds_of_messages(4);
+  EXPECT_EQ(read_with(0).crypto.value().cipher, "none");
+  for (const std::uint64_t packets : {5U, 9U, 12U, 15U}) {  // a reload has not ended everywhere
+    EXPECT_FALSE(is_refused(read_with(packets, 2))) << packets;
+  }
+  EXPECT_EQ(read_with(20, 2).crypto, std::nullopt);
+}
+
+TEST_F(DefaultCryptoTest, ARejectedReloadKeepsWhatWasSeenBefore) {
+  read_with(5);
+  fake_corosync::change([](Cluster& cluster) {
+    cluster.cmap["config.reload_status"] = static_cast<std::int32_t>(CS_ERR_INVALID_PARAM);
+  });
+  for (const std::uint64_t packets : {9U, 12U, 15U}) {
+    EXPECT_TRUE(is_refused(read_with(packets, 1))) << packets;
+  }
+}
+
+TEST_F(DefaultCryptoTest, TheTimeInWhichAReadingHungIsNoSilence) {
+  now_ -= 1min;
+  read_with(5, 1);
+  read_with(9, 1);  // it began long before its answer
+  now_ = current_moment().steady - 5s;
+  EXPECT_EQ(read_with(9, 1).crypto.value().cipher, "aes256");
+}
+
 TEST_F(DefaultCryptoTest, NeitherRarePingsNorClearedStatisticsEndIt) {
   fake_corosync::change(
       [](Cluster& cluster) { cluster.cmap["runtime.config.totem.token"] = std::uint32_t{12'000}; });
@@ -488,13 +526,16 @@ TEST_F(DefaultCryptoTest, TheLastPacketsOfARemovedLineAreNoDefault) {
   EXPECT_EQ(read_with(12, 2).crypto.value().cipher, "none");
 }
 
-TEST_F(DefaultCryptoTest, NothingShowsItOnALoneNode) {
+TEST_F(DefaultCryptoTest, OnlyAnOlderVersionShowsItOnALoneNode) {
   fake_corosync::change([](Cluster& cluster) {
     std::erase_if(cluster.cmap, [](const auto& one) {
       return one.first.starts_with("nodelist.node.") && !one.first.starts_with("nodelist.node.0.");
     });
   });
   EXPECT_EQ(read_with(0).crypto, std::nullopt);
+  set_kinds_of_messages(4);
+  readings_.disconnect();
+  EXPECT_EQ(read_with(0).crypto.value().cipher, "none");
 }
 
 // ---- Errors -------------------------------------------------------------------------------------
