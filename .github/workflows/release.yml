@@ -44,8 +44,8 @@ jobs:
           git config --system safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: {persist-credentials: false}
-      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
-        with: {init-shell: none, generate-run-shell: false}
+      - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3.2.1
+        with: {micromamba-version: 2.10.0-1, init-shell: none, generate-run-shell: false}
       - run: deploy/packages image && deploy/release "$GITHUB_REF_NAME" files
         env:
           COROSYNC_EXPORTER_CONTACT: ${{ vars.CONTACT }}
@@ -53,7 +53,7 @@ jobs:
           COROSYNC_EXPORTER_SITE: ${{ needs.addresses.outputs.site }}
           BUILDAH_ISOLATION: chroot
           STORAGE_DRIVER: vfs
-      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with: {name: files, path: files, if-no-files-found: error}
 
   files:
@@ -63,7 +63,7 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: {persist-credentials: false}
-      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+      - uses: actions/download-artifact@9000827ccba6bdab643e8b6fd33ac0654aef8333 # v8.0.2
         with: {name: files, path: files}
       - run: .github/publish files "$GITHUB_REF_NAME" files
         env:
@@ -77,7 +77,7 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: {persist-credentials: false}
-      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+      - uses: actions/download-artifact@9000827ccba6bdab643e8b6fd33ac0654aef8333 # v8.0.2
         with: {name: files, path: files}
       - run: .github/publish image "$GITHUB_REF_NAME" files
         env:
@@ -91,15 +91,16 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: {persist-credentials: false}
-      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
-        with: {init-shell: none, generate-run-shell: false} # for deploy/toolchain
-      - run: deploy/packages repository
+      - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3.2.1
+        with: {micromamba-version: 2.10.0-1, init-shell: none, generate-run-shell: false} # for deploy/toolchain
+      # An installer must not see the key, so this step gets all tools of the next one.
+      - run: deploy/packages repository && deploy/toolchain cmake
       - run: .github/publish site _site
         env:
           GH_TOKEN: ${{ github.token }}
           SIGNING_KEY: ${{ secrets.SIGNING_KEY }}
           COROSYNC_EXPORTER_SITE: ${{ needs.addresses.outputs.site }}
-      - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
+      - uses: actions/upload-pages-artifact@184611a949513b20f61dfa428290541c8711cfdf # v5.0.1
 
   pages:
     needs: site
@@ -107,4 +108,4 @@ jobs:
     permissions: {pages: write, id-token: write}
     environment: github-pages
     steps:
-      - uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
+      - uses: actions/deploy-pages@368f82528645a54fb793d4d04e342629a3f51346 # v5.0.1

@@ -27,8 +27,8 @@ jobs:
           git config --system safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: {persist-credentials: false, fetch-depth: 0} # a test compares the version with the tags
-      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
-        with: {init-shell: none, generate-run-shell: false} # for deploy/toolchain and actionlint
+      - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3.2.1
+        with: {micromamba-version: 2.10.0-1, init-shell: none, generate-run-shell: false} # for deploy/toolchain and actionlint
       # The container has a fixed copy of /dev, so it lacks the loop devices that the kernel adds. The tests may hold ten.
       - run: for n in $(seq 0 63); do [ -e "/dev/loop$n" ] || mknod "/dev/loop$n" b 7 "$n"; done
       - run: .ci/run

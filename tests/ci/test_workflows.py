@@ -40,6 +40,14 @@ class WorkflowsTest(unittest.TestCase):
         before = job['steps'][:job['steps'].index({'run': '.ci/run'})]
         self.assertIn('mknod "/dev/loop', ''.join(step.get('run', '') for step in before))
 
+    def test_each_action_and_micromamba_are_pinned(self):
+        steps = [step for workflow in ROOT.glob('.github/workflows/*.yml') for job in jobs_of(workflow).values()
+                 for step in job.get('steps', []) if 'uses' in step]
+        for step in steps:
+            self.assertRegex(step['uses'], '@[0-9a-f]{40}$')
+        version, = {step['with'].get('micromamba-version', 'latest') for step in steps if 'micromamba' in step['uses']}
+        self.assertRegex(version, r'^\d+\.\d+\.\d+-\d+$')
+
     def test_each_job_that_may_publish_waits_for_the_tests(self):
         jobs = jobs_of('.github/workflows/release.yml')
         self.assertEqual({name: waits_for_the_tests(jobs, name) for name, job in jobs.items()

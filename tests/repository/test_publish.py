@@ -14,6 +14,12 @@ import unittest
 import small_packages
 from signed_site import ROOT, TOOLS, Keyring, Site, run
 
+try:
+    import yaml
+except ImportError:
+    print('skipped: python3-yaml is not installed')
+    sys.exit(77)
+
 # Each directory in releases/ is a release.
 GH = '''#!/bin/bash
 cd "$(dirname "$0")"
@@ -26,6 +32,8 @@ case "$1 $2" in
 esac
 '''
 DOCKER = '#!/bin/sh\necho "$*"\n'
+INSTALLER = '#!/bin/sh\necho "${0##*/}${SIGNING_KEY:+ with the key}" >>"$INSTALLERS"\n'
+FETCH_CMAKE = 'while [ "$1" != --prefix ]; do shift; done; mkdir -p "$2/bin"; ln -s "$NEW_CMAKE" "$2/bin/cmake"\n'
 HOMEPAGE = 'https://example.com/Owner/exporter'
 SITE = 'https://example.com/site'
 VERSION = '1.0.0'
@@ -34,12 +42,18 @@ VERSION = '1.0.0'
 class PublishTest(unittest.TestCase):
     def setUp(self):
         self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        for name, text in (('gh', GH), ('docker', DOCKER)):
-            (self.work / name).write_text(text)
-            (self.work / name).chmod(0o755)
+        self.mock('gh', GH)
+        self.mock('docker', DOCKER)
+
+    def mock(self, name, text):
+        (self.work / name).write_text(text)
+        (self.work / name).chmod(0o755)
 
     def publish(self, *arguments, **variables):
-        return run(ROOT / '.github/publish', *arguments, env={
+        return self.on_github(ROOT / '.github/publish', *arguments, **variables)
+
+    def on_github(self, *command, **variables):
+        return run(*command, env={
             'PATH': f'{self.work}:{os.environ["PATH"]}', 'GITHUB_SERVER_URL': 'https://example.com',
             'GITHUB_REPOSITORY': 'Owner/exporter', 'GITHUB_ACTOR': 'owner', 'GH_TOKEN': 'secret', **variables}).stdout
 
@@ -105,6 +119,31 @@ class PublishTest(unittest.TestCase):
         index = (site.directory / 'apt/dists/stable/main/binary-amd64/Packages').read_text()
         self.assertEqual(re.findall(r'Version: (.*)', index), ['1.0.0', '1.1.0'])
         self.assertIn(f'URIs: {site.url}/apt\n', (site.directory / 'corosync-exporter.sources').read_text())
+
+    def test_the_workflow_fetches_no_tool_while_it_holds_the_key(self):
+        site = self.serve()
+        self.release(VERSION)
+        for part in ('.github', 'deploy', 'docs', 'exporter'):
+            shutil.copytree(ROOT / part, self.work / 'clone' / part)
+        runner = {'INSTALLERS': str(self.work / 'installers'),
+                  'NEW_CMAKE': run('sh', '-c', 'PATH=$("$0" cmake 2>/dev/null); command -v cmake',
+                                   ROOT / 'deploy/toolchain').stdout.strip()}
+        self.mock('cmake', '#!/bin/sh\necho cmake version 3.31.0\n')
+        self.mock('micromamba', INSTALLER + FETCH_CMAKE)
+        for name in ('clone/deploy/packages', 'apt-get', 'npm', 'pip'):
+            self.mock(name, INSTALLER)
+        values = {'${{ secrets.SIGNING_KEY }}': site.keyring.gpg('--armor', '--export-secret-keys', site.key),
+                  '${{ needs.addresses.outputs.site }}': site.url, '${{ github.token }}': 'secret'}
+
+        workflow = yaml.safe_load((ROOT / '.github/workflows/release.yml').read_text())
+        job = workflow['jobs']['site']
+        for step in job['steps']:
+            variables = workflow.get('env', {}) | job.get('env', {}) | step.get('env', {})
+            if 'run' in step:
+                self.on_github('env', '-C', self.work / 'clone', 'bash', '-ec', step['run'], **runner,
+                               **{name: values[value] for name, value in variables.items()})
+        self.assertEqual((self.work / 'installers').read_text().splitlines(), ['packages', 'micromamba'])
+        self.assertLessEqual({'key.asc', 'runbook.html'}, set(os.listdir(self.work / 'clone/_site')))
 
     def test_the_page_of_the_site_ends_with_a_link_to_the_next_step(self):
         site = self.serve()
