@@ -75,8 +75,26 @@ class ToolchainTest(unittest.TestCase):
         self.assertFalse((self.clone / 'build').exists())
 
     def test_a_failure_leaves_the_shell_its_path(self):
-        self.mock('shell', f'PATH=$("{self.clone}/deploy/toolchain" cmake 2>/dev/null); echo "$? $PATH"')
-        self.assertRegex(self.script(self.bin / 'shell'), f'^1 (.*:)?{self.bin}$')
+        for tools, status in (('cmake', 1), ('', 2), ('""', 2), ('gcc', 2)):
+            with self.subTest(tools):
+                self.mock('shell', f'PATH=$("{self.clone}/deploy/toolchain" {tools} 2>/dev/null); echo "$? $PATH"')
+                self.assertRegex(self.script(self.bin / 'shell'), f'^{status} (.*:)?{self.bin}$')
+
+    def test_each_processor_gets_the_compiler_that_conda_forge_has_for_it(self):
+        (self.bin / 'uname').unlink()
+        for processor, platform, debian in (('x86_64', '64', 'x86_64'), ('aarch64', 'aarch64', 'aarch64'),
+                                            ('ppc64le', 'ppc64le', 'powerpc64le')):
+            with self.subTest(processor):
+                shutil.rmtree(self.clone / 'build', ignore_errors=True)
+                triplet = f'{debian}-conda-linux-gnu'
+                write(self.work / platform / f'bin/{triplet}-g++', f'#!/bin/sh\necho {GCC}.2.0\n', 0o755)
+                write(self.work / platform / f'lib/gcc/{triplet}/{GCC}.2.0/specs', '')
+                self.mock('uname', f'echo {processor}')
+                self.mock('micromamba', f'case "$*" in *" gxx_impl_linux-{platform}={GCC}") ;; *) exit 1 ;; esac; '
+                          f'while [ "$1" != --prefix ]; do shift; done; cp -r "{self.work}/{platform}" "$2"')
+                self.script('deploy/toolchain', 'g++')
+                specs, = self.clone.glob('build/toolchain/g++/lib/gcc/*/*/specs')
+                self.assertIn(f':{debian}-linux-gnu ;', specs.read_text())
 
     def test_only_the_tool_that_is_too_old_or_missing_is_named(self):
         self.have(f'{GCC}.1.0', f'cmake version {CMAKE}.0', f'v{int(NODE) - 1}.9.0')
