@@ -2,7 +2,7 @@
 
 set(oldest_gcc 16)
 set(oldest_clang 22)
-if(CMAKE_CROSSCOMPILING) # neither Debian nor conda-forge has a cross compiler of version 16
+if(CMAKE_CROSSCOMPILING) # tests/cross uses Debian 13's cross compiler
   set(oldest_gcc 14)
 endif()
 
