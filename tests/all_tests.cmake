@@ -40,7 +40,7 @@ set_tests_properties(rules_in_other_programs PROPERTIES LABELS long RUN_SERIAL O
 add_test(NAME incidents COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/run)
 add_test(NAME incidents_many COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/run --seed 4 --seeds 24 --incidents 30)
 set_tests_properties(incidents PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
-foreach(name IN ITEMS endings failed_scrape guest reboots restarts risk)
+foreach(name IN ITEMS endings failed_scrape guest namesakes reboots restarts risk)
   add_test(NAME incidents_${name} COMMAND nice ${python} ${CMAKE_CURRENT_SOURCE_DIR}/incidents/test_${name}.py)
   set_tests_properties(incidents_${name} PROPERTIES LABELS static_thorough SKIP_RETURN_CODE ${skipped} TIMEOUT 1200)
 endforeach()

@@ -49,6 +49,34 @@ tests:
         eval_time: 8m15s
         exp_samples: [{labels: '{cluster="east", node="node2", alertstate="firing"}', value: 1}]
 
+  # In west, a failed scrape follows. In north, the quorum is lost a scrape later.
+  - name: node2 is gone, and is then deleted from corosync.conf
+    interval: 15s
+    input_series:
+      - {series: 'up{job="corosync", instance="a:1", cluster="east"}', values: 1x60}
+      - {series: 'corosync_up{job="corosync", instance="a:1", cluster="east"}', values: 1x60}
+      - {series: 'corosync_local_node_info{job="corosync", instance="a:1", cluster="east", node_id="1", node="node1"}', values: 1x60}
+      - {series: 'corosync_quorate{job="corosync", instance="a:1", cluster="east"}', values: 1x60}
+      - {series: 'corosync_node_member{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 0x19 stale}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="a:1", cluster="east", node_id="2", node="node2"}', values: 900+15x19 stale}
+      - {series: 'up{job="corosync", instance="b:1", cluster="west"}', values: 1x20 0 1x38}
+      - {series: 'corosync_up{job="corosync", instance="b:1", cluster="west"}', values: 1x20 stale 1x38}
+      - {series: 'corosync_local_node_info{job="corosync", instance="b:1", cluster="west", node_id="1", node="node1"}', values: 1x20 stale 1x38}
+      - {series: 'corosync_quorate{job="corosync", instance="b:1", cluster="west"}', values: 1x20 stale 1x38}
+      - {series: 'corosync_node_member{job="corosync", instance="b:1", cluster="west", node_id="2", node="node2"}', values: 0x19 stale}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="b:1", cluster="west", node_id="2", node="node2"}', values: 900+15x19 stale}
+      - {series: 'up{job="corosync", instance="c:1", cluster="north"}', values: 1x60}
+      - {series: 'corosync_up{job="corosync", instance="c:1", cluster="north"}', values: 1x60}
+      - {series: 'corosync_local_node_info{job="corosync", instance="c:1", cluster="north", node_id="1", node="node1"}', values: 1x60}
+      - {series: 'corosync_quorate{job="corosync", instance="c:1", cluster="north"}', values: 1x20 0x39}
+      - {series: 'corosync_node_member{job="corosync", instance="c:1", cluster="north", node_id="2", node="node2"}', values: 0x19 stale}
+      - {series: 'corosync_node_missing_seconds{job="corosync", instance="c:1", cluster="north", node_id="2", node="node2"}', values: 900+15x19 stale}
+    promql_expr_test:
+      - expr: group by (cluster) (ALERTS{alertname="CorosyncMemberMissing", alertstate="firing"})
+        eval_time: 4m45s
+        exp_samples: [{labels: '{cluster="east"}', value: 1}, {labels: '{cluster="west"}', value: 1}, {labels: '{cluster="north"}', value: 1}]
+      - {expr: 'count_over_time(ALERTS{alertname="CorosyncMemberMissing", alertstate="firing"}[10m1s])', eval_time: 15m}
+
   - name: without a quorum provider there is no verdict, and members all the same
     interval: 15s
     input_series:

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """The dashboards need no recording rules, so they find a split brain by a query of their own."""
 
+import itertools
 import json
+import math
 import pathlib
 
 import evaluation
@@ -9,6 +11,7 @@ from incident import STALE
 from judge import SPLIT
 
 FILE = pathlib.Path(__file__).resolve().parents[2] / 'dashboards' / 'corosync-fleet.json'
+LOOKBACK_SECONDS = 300  # Prometheus's default
 
 
 def splits(watch, incidents):
@@ -29,9 +32,16 @@ def mixed_up(incident):
     if len(incident.twins) == 1:
         return set()
     return set.intersection(*(
-        {time + age for name, samples in twin.series().items() if name.startswith('corosync_node_missing_seconds')
-         for time, value in samples.items() if value != STALE for age in range(incident.watch.scrape_interval + 1)}
+        {time for name, samples in twin.series().items() if name.startswith('corosync_node_missing_seconds')
+         for time in times_with_a_value(samples)}
         for twin in incident.twins))
+
+
+def times_with_a_value(samples):
+    """A sample counts until the next one. If a series ends while Prometheus is down, nothing marks it as stale."""
+    for time, following in itertools.pairwise([*sorted(samples), math.inf]):
+        if samples[time] != STALE:
+            yield from range(time, min(following, time + LOOKBACK_SECONDS) + 1)
 
 
 def disagreements(judge, shown):

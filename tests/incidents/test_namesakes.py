@@ -1,0 +1,85 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Two clusters without a label share their name. CorosyncSplitBrain fires only for a split, also if scrapes fail."""
+
+import importlib.util
+import shutil
+import sys
+import unittest
+from pathlib import Path
+
+if not (importlib.util.find_spec('yaml') and shutil.which('promtool')):
+    print('skipped: python3-yaml or promtool is not installed')
+    sys.exit(77)
+
+import evaluation
+from incident import Scripted, Watch, each
+
+EXAMPLES = Path(__file__).resolve().parents[2] / 'deploy' / 'prometheus'
+THREE, PAIR = (3, 'majority'), (2, 'two_node')
+END = 1260
+
+
+class NamesakesTest(unittest.TestCase):
+    INTERVAL = 15
+    STEPS = 4  # a scrape that fails, one that works, the other node's, and an evaluation
+
+    def groups(self):
+        return evaluation.groups_of(EXAMPLES, alerts=['SplitBrain'])
+
+    def pages(self, stories, pause=range(0), no_targets=()):
+        """(the first cluster, when the alert fires) for each two clusters. A cluster is (shape, steps).
+
+        `no_targets` has a node of the first cluster, and one of the second."""
+        watch = Watch(self.INTERVAL, END, pause, self.INTERVAL)
+        twins = [[Scripted(watch, 2 * number + twin, f'cluster{number}', steps, shape)
+                  for twin, (shape, steps) in enumerate(story)] for number, story in enumerate(stories)]
+        hidden = [f'"{one.number}-{node}:' for both in twins for one, node in zip(both, no_targets)]
+        groups = self.groups()
+        firing = evaluation.firing(groups, [group['name'] for group in groups], watch, {
+            name: samples for both in twins for one in both for name, samples in one.series().items()
+            if not any(instance in name for instance in hidden)})
+        return [(one, [time for time, alerts in firing.items() if any(alert['cluster'] == one.name for alert in alerts)])
+                for one, _ in twins]
+
+    def unseen(self, nodes):
+        """Steps in which one scrape of these nodes fails."""
+        return [*each(nodes, 'stop_exporter'), self.INTERVAL, *each(nodes, 'start_exporter')]
+
+    def assert_silent(self, then, **how):
+        """Node 2 is gone in one cluster, and node 1 in the other. So 1 and 2 seem to miss each other."""
+        stories = [[(THREE, [('stop', 2), 420, *steps]), (THREE, [('stop', 1)])] for steps in then]
+        self.assertEqual([f'{one}: {times}' for one, times in self.pages(stories, no_targets=(2, 1), **how) if times], [])
+
+    def test_a_failed_scrape_is_no_split(self):
+        self.assert_silent([self.unseen([1]), self.unseen([3]), self.unseen([1, 3])])
+
+    def test_a_restart_of_prometheus_is_no_split(self):
+        self.assert_silent([[], self.unseen([1, 3])] * 3, pause=range(900, 990))
+
+    def test_a_further_failure_is_no_split(self):
+        self.assert_silent([each([node], *failure) for node in (1, 3) for failure in (['stop'], ['reset'], ['cut'])] * 2)
+
+    def test_a_pair_that_splits_is_told(self):
+        for before, after, delay in (([], [], 0), ([], [5, *self.unseen([1])], 0), (self.unseen([1, 2]), [], 120)):
+            for one, times in self.pages([(PAIR, [*before, ('cut', 2), *after]), namesake]
+                                         for namesake in ((PAIR, []), (THREE, [('stop', 3)]))):
+                with self.subTest(str(one)):
+                    split = min(time for time, second in enumerate(one.truth) if second.is_split)
+                    self.assertIn(min(times, default=END) - split, range(15, 15 + self.STEPS * self.INTERVAL + delay))
+                    self.assertEqual(times, list(range(times[0], END + 1, self.INTERVAL)))
+
+
+class EachMinuteTest(NamesakesTest):
+    INTERVAL = 60
+
+
+class VmalertTest(NamesakesTest):
+    STEPS = 6  # two recording rules come before the alert
+
+    def groups(self):
+        return evaluation.late(super().groups())
+
+
+if __name__ == '__main__':
+    unittest.main()
