@@ -99,7 +99,7 @@ class AllowDownscaleWithATieBreakerTest(Foretold, case.ClusterCase):
 
 
 class AllowDownscaleWithATieBreakerAfterACrashTest(AllowDownscaleWithATieBreakerTest):
-    """An earlier version answered that node 3 may stop, but then quorum was lost: a clean stop lowers the
+    """The stop of node 3 seems to leave a tie that the other two win, but it costs the quorum: a clean stop lowers the
     expected votes, with which votequorum detects a tie."""
 
     def setUp(self):

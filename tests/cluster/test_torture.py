@@ -33,8 +33,7 @@ MOST_GROWTH = 4 << 20
 TURNS = 4
 
 # After this many turns, the memory must have stopped growing. An allocator needs some turns until each
-# thread has blocks of each size: with AddressSanitizer of gcc 14, the memory grew by 10, 7, 6, 3, 3, 2, 1,
-# 2, 0, 1, 0, 1, 0, 0, 0 MB. With a leak, it never stops.
+# thread has blocks of each size, above all that of AddressSanitizer. With a leak, it never stops.
 MOST_TURNS = 20
 
 # More addresses than are necessary to keep all threads of the server busy.

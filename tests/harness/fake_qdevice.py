@@ -38,8 +38,7 @@ def _check(code):
 def main():
     votequorum = ctypes.CDLL('libvotequorum.so.8')
     handle = ctypes.c_uint64()
-    no_callbacks = (ctypes.c_void_p * 3)()  # not None: libraries after 3.1.10 would crash
-    _check(votequorum.votequorum_initialize(ctypes.byref(handle), no_callbacks))
+    _check(votequorum.votequorum_initialize(ctypes.byref(handle), None))
     _check(votequorum.votequorum_qdevice_register(handle, NAME))
     vote = ring = None
     while True:
