@@ -53,8 +53,8 @@ TEST(RunbookTest, EachCheckHasAnAnchorAndCanBeTurnedOff) {
 }
 
 TEST(RunbookTest, NamesTheFileOfEachDocumentThatItCannotLink) {
-  const auto files =
-      all_of(page(), "see <code>/usr/share/doc/prometheus-corosync-exporter/([^<]*)");
+  const auto files = all_of(
+      page(), "see <code[^>]*><span[^>]*>/usr/share/doc/prometheus-corosync-exporter/([^<]*)");
   EXPECT_TRUE(files.contains("docs/tested-systems.md"));
   for (const std::string& file : files) {  // the package has them as the source does
     EXPECT_TRUE(std::filesystem::is_regular_file(std::filesystem::path{SOURCE_DIRECTORY} / file))
