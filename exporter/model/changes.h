@@ -116,7 +116,9 @@ struct Change {
   // the state.
   std::vector<std::string> names{};
   std::optional<Duration> lasted{};
-  bool is_at_least = false;  // `lasted` leaves out a time in which the state was unknown
+  // `lasted` leaves out a time in which the state was unknown. Without `lasted`: the change follows
+  // such a time, and may have happened in it.
+  bool is_at_least = false;
   std::optional<Source> source{};
   std::optional<Failure> failure{};
   std::vector<LinkId> links{};

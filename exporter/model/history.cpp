@@ -62,8 +62,8 @@ std::optional<Told> Replay::take(const RecordEntry& entry) {
     if (told.change.kind == ChangeKind::exporter_started) {
       begin_run();
     }
-    run_.add(told, happened->place);
-    trouble_.take(*happened);
+    newest_change_ = run_.add(told, happened->place);
+    trouble_.take({.told = newest_change_, .place = happened->place});
     stopped_ =
         told.change.kind == ChangeKind::exporter_stopped ? std::optional{told.at} : std::nullopt;
     for (std::size_t i = 0; i < told.names.size(); ++i) {

@@ -75,6 +75,8 @@ class Replay {
 
   // What the newest entry said about the times before it.
   [[nodiscard]] const BootClock::News& clock_news() const { return clock_news_; }
+  // With what the entries before it say about it.
+  [[nodiscard]] const Told& newest_change() const { return newest_change_; }
   [[nodiscard]] const Resets& resets() const { return resets_; }
   // Whether the newest reset led to this boot.
   [[nodiscard]] bool follows_reset(const std::string& boot) const {
@@ -102,6 +104,7 @@ class Replay {
   BootClock clock_;
   BootClock::News clock_news_;
   std::optional<Last> last_;
+  Told newest_change_;
   std::string boot_;                  // of the newest entry
   std::optional<Duration> lost_for_;  // the newest length of a loss that this run has not ended
   std::optional<OpenLoss> open_loss_;

@@ -168,7 +168,8 @@ void Symptoms::see_totem(const Totem& totem, const Present& before, SteadyTime n
   const bool was_faulty = before.totem && before.totem->network_fault == true;
   if (totem.network_fault && *totem.network_fault != was_faulty) {
     found_.push_back(
-        {.kind = was_faulty ? ChangeKind::network_fault_over : ChangeKind::network_fault});
+        {.kind = was_faulty ? ChangeKind::network_fault_over : ChangeKind::network_fault,
+         .is_at_least = !before.totem});
   }
   if (const auto burst = Retransmits{before.retransmits}.see(totem, now)) {
     found_.push_back({.kind = ChangeKind::retransmits,

@@ -91,6 +91,10 @@ Told told_of(const Change& change, const ClusterState& after, SteadyTime now) {
   return fresh;
 }
 
+bool may_be_older(const Told& told) {
+  return told.is_first_verdict || (told.change.is_at_least && !told.change.lasted);
+}
+
 // Each corosync starts without quorum, so that is neither good nor a warning.
 Weight weight_of(const Told& told) {
   return told.is_of_shutdown || told.quorate == false ? Weight::info : weight_of(told.change);
@@ -142,7 +146,7 @@ void Timeline::note(const std::vector<Change>& changes, const ClusterState& afte
   }
 }
 
-void Timeline::add(Told told, Place place) {
+Told Timeline::add(Told told, Place place) {
   if (told.change.kind == ChangeKind::quorum_regained) {
     end_loss({.lasted = told.change.lasted.value_or(Duration{}),
               .is_at_least = told.change.is_at_least});
@@ -155,15 +159,20 @@ void Timeline::add(Told told, Place place) {
   } else {
     newest.number = ++made_;
   }
+  // Corosync sends its first verdict after its first node list, so that verdict ends the
+  // connecting.
+  told.is_first_verdict =
+      is_verdict(told.change.kind) && find_told(newest, ChangeKind::connected) != nullptr;
   subjects_ += told.names.size();
   auto later = entries_.end();
   while (dated_back_by(told.change) > Duration::zero() && later != entries_.begin() &&
          (*std::prev(later))->told.front().at > told.at) {
     --later;
   }
-  newest.told.push_back(std::move(told));
+  newest.told.push_back(told);
   entries_.insert(later, std::make_shared<const TimelineEntry>(std::move(newest)));
   drop_oldest();
+  return told;
 }
 
 void Timeline::revise(Entries& entries, const Revision& revision) {

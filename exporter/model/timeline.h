@@ -35,8 +35,11 @@ struct Told {
   std::optional<Duration> late_by{};
   std::optional<bool> quorate{};  // only of `connected`
   bool is_of_shutdown = false;    // the record shows that a clean shutdown of the machine caused it
+  bool is_first_verdict = false;  // of a connection; Timeline::add sets it
   bool operator==(const Told&) const = default;
 };
+// Whether the exporter found it only when it could ask again, so it may be much older than `at`.
+[[nodiscard]] bool may_be_older(const Told& told);
 [[nodiscard]] Weight weight_of(const Told& told);
 
 // Nodes may join before the exporter can read their names.
@@ -87,8 +90,8 @@ class Timeline {
   void note(const std::vector<Change>& changes, const ClusterState& after, SteadyTime now,
             Place place);
   // Adds one change as it is, for example from the record. It begins a new entry if the newest one
-  // already has a change of its kind.
-  void add(Told told, Place place);
+  // already has a change of its kind. Returns it as the entry has it.
+  Told add(Told told, Place place);
 
   // The entries, oldest first; no pointer is null. Copies of the timeline share them, because each
   // event makes a copy.

@@ -120,6 +120,7 @@ std::string recovery_in_words(const Client& client) {
 
 std::string phrase(const Told& told, std::optional<Length> loss_so_far) {
   const Change& change = told.change;
+  const std::string when = may_be_older(told) ? " (at this time or earlier)" : "";
   switch (change.kind) {
     case ChangeKind::connected:
       return std::string{"connected to corosync: "} + quorum_in_words(told.quorate);
@@ -139,18 +140,18 @@ std::string phrase(const Told& told, std::optional<Length> loss_so_far) {
     case ChangeKind::nodes_joined:
       return nodes(told) + " joined";
     case ChangeKind::nodes_added:
-      return nodes(told) + was_or_were(told) + " added to the configuration";
+      return nodes(told) + was_or_were(told) + " added to the configuration" + when;
     case ChangeKind::nodes_removed:
-      return nodes(told) + was_or_were(told) + " removed from the configuration";
+      return nodes(told) + was_or_were(told) + " removed from the configuration" + when;
     case ChangeKind::quorum_lost:
       if (change.lasted) {
-        return "quorum lost for " + lasted(change);
+        return "quorum lost" + when + " for " + lasted(change);
       }
-      return loss_so_far ? "quorum lost, " + for_at_least(loss_so_far->is_at_least) +
+      return loss_so_far ? "quorum lost" + when + ", " + for_at_least(loss_so_far->is_at_least) +
                                age_text(loss_so_far->lasted) + " so far"
-                         : "quorum lost";
+                         : "quorum lost" + when;
     case ChangeKind::quorum_regained:
-      return "quorum regained after " + lasted(change);
+      return "quorum regained" + when + " after " + lasted(change);
     case ChangeKind::source_failed:
       return "reading from " + std::string{name_of(change.source.value())} +
              " failed: " + describe(change.failure.value());
@@ -206,7 +207,7 @@ std::string phrase(const Told& told, std::optional<Length> loss_so_far) {
     case ChangeKind::membership_settled:
       return "the membership settled after " + lasted(change);
     case ChangeKind::network_fault:
-      return "corosync cannot form a ring, and suspects a firewall or the network interface";
+      return "corosync cannot form a ring, and suspects a firewall or the network interface" + when;
     case ChangeKind::network_fault_over:
       return "corosync no longer suspects the network";
     case ChangeKind::client_stuck:

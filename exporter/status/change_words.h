@@ -4,10 +4,18 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "model/timeline.h"
 
 namespace corosync_exporter::status {
+
+// For whoever compares the times of events.
+inline constexpr std::string_view accuracy_of_times =
+    "The times of the quorum and the members are exact, unless an event says otherwise. Those of "
+    "links, tokens, pauses and syncs can be one poll late (5 s by default), or more if corosync is "
+    "busy or has many links. So a cause can have a later time than its effect, and a sync can be "
+    "longer than stated.";
 
 [[nodiscard]] model::Weight weight_of(const model::TimelineEntry& entry);
 

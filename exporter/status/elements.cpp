@@ -2,20 +2,19 @@
 #include "status/elements.h"
 
 #include <chrono>
+#include <ranges>
 #include <string>
+#include <utility>
 
 #include "status/runbook.h"
 #include "status/words.h"
 
 namespace corosync_exporter::status {
 
-namespace {
-
-std::string_view day_of(std::string_view rfc3339_time) {
-  return rfc3339_time.substr(0, rfc3339_time.find('T'));
+std::string day_of(SystemTime time) {
+  const std::string exact = rfc3339(time);
+  return exact.substr(0, exact.find('T'));
 }
-
-}  // namespace
 
 std::int64_t unix_milliseconds(SystemTime time) {
   return std::chrono::floor<std::chrono::milliseconds>(time).time_since_epoch().count();
@@ -25,8 +24,8 @@ Html time_element(SystemTime time, Moment now) {
   const std::string exact = rfc3339(time);
   Html html;
   html << "<time datetime='" << exact << "' title='" << exact << "'>";
-  if (day_of(exact) != day_of(rfc3339(now.system))) {
-    html << day_of(exact) << " ";
+  if (const std::string day = day_of(time); day != day_of(now.system)) {
+    html << day << " ";
   }
   html << time_of_day(time) << " UTC</time>";
   return html;
@@ -37,6 +36,21 @@ Html time_element(SteadyTime at, Moment now) { return time_element(on_clock(now,
 Html age_element(SteadyTime since, Moment now) {
   return Html{} << "<span class='age' data-since='" << unix_milliseconds(on_clock(now, since))
                 << "'>" << age_text(now.steady - since) << "</span>";
+}
+
+Html with_whole_words(std::string_view text) {
+  Html html;
+  std::string_view blank;
+  for (const auto part : std::views::split(text, ' ')) {
+    const std::string_view word{part};
+    html << std::exchange(blank, " ");
+    if (word.contains('-')) {
+      html << "<span class='word'>" << word << "</span>";
+    } else {
+      html << word;
+    }
+  }
+  return html;
 }
 
 Html icon(std::string_view name) {

@@ -3,12 +3,16 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 #include "base/time.h"
 #include "status/html.h"
 
 namespace corosync_exporter::status {
+
+// "2023-11-14", in UTC.
+[[nodiscard]] std::string day_of(SystemTime time);
 
 // The unit of the page's script.
 [[nodiscard]] std::int64_t unix_milliseconds(SystemTime time);
@@ -19,6 +23,9 @@ namespace corosync_exporter::status {
 
 // The time since something. The script updates it.
 [[nodiscard]] Html age_element(SteadyTime since, Moment now);
+
+// For a text that may have a command. A browser would break its words after a hyphen.
+[[nodiscard]] Html with_whole_words(std::string_view text);
 
 // `name`: good, info, warning, critical or unknown.
 [[nodiscard]] Html icon(std::string_view name);

@@ -129,8 +129,8 @@ void Report::take(const RecordEntry& entry) {
   if (const auto& newest = replay_.resets().newest; unclaimed_ && newest && newest->by_watchdog) {
     events_[std::exchange(unclaimed_, std::nullopt).value()].words += watchdog_claims_it;
   }
-  if (const auto* const happened = std::get_if<Happened>(&entry.what)) {
-    const Told told = named(happened->told, replay_.names());
+  if (std::holds_alternative<Happened>(entry.what)) {
+    const Told told = named(replay_.newest_change(), replay_.names());
     Event event{
         .at = on_clock(record_clock, told.at),
         .words = event_in_words(told, entry),
@@ -246,6 +246,7 @@ std::vector<std::string> Report::head() const {
                     (has_clean_end_ ? ""
                                     : ", then " + stamp_in_words(last_) +
                                           "; the exporter still runs, or ended without a stop"));
+    lines.push_back("times: " + std::string{accuracy_of_times});
   }
   for (const Unreadable& unreadable : unreadable_) {
     lines.push_back("unreadable: " + unreadable_in_words(unreadable));

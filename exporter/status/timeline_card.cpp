@@ -19,7 +19,7 @@ Html timeline_entry(const TimelineEntry& entry, Moment now, std::optional<Length
   const std::string_view weight = name_of(weight_of(entry));
   Html html;
   html << "<li class='" << weight << "'>" << time_element(first.at, now) << icon(weight)
-       << "<span class='what'>" << sentence(entry) << "</span><span class='ago'>";
+       << "<span class='what'>" << with_whole_words(sentence(entry)) << "</span><span class='ago'>";
   if (loss_so_far) {
     html << for_at_least(loss_so_far->is_at_least)
          << age_element(now.steady - loss_so_far->lasted, now) << " so far";
@@ -58,10 +58,7 @@ Html timeline_card(const Status& status) {
     html << "<details><summary>" << count - entries_in_sight << " earlier</summary><ol>" << older
          << "</ol></details>";
   }
-  html << "<p class='begun'>"
-       << (count == 0 ? "Nothing yet. "
-                      : "The times of the quorum and the members are exact, but those of links, "
-                        "tokens and pauses can be one poll late (5 s by default). ");
+  html << "<p class='begun'>" << (count == 0 ? "Nothing yet." : accuracy_of_times) << " ";
   if (is_full(status)) {
     html << "This list is full. The " << (history_of(status) != nullptr ? "report" : "log")
          << " has the older events. ";

@@ -35,8 +35,11 @@ Json event(const Told& told, Moment now) {
     object["more"] = told.more;
   }
   add(object, is_clock_step(change.kind) ? "step_seconds" : "lasted_seconds", change.lasted);
-  if (change.is_at_least) {
+  if (change.is_at_least && change.lasted) {
     object["at_least"] = true;
+  }
+  if (may_be_older(told)) {
+    object["or_earlier"] = true;
   }
   add(object, "late_seconds", told.late_by);
   add(object, "quorate", told.quorate);

@@ -39,7 +39,8 @@ class ContainerTest(MaintenanceCase):
         wait_until(lambda: exporter.get('/-/ready').body.startswith(f'Not ready: {words}.\n'), case.NOTICE_SECONDS,
                    f'/-/ready says: {words}')
         self.assertEqual(exporter.get('/-/ready').status, 503)
-        self.assertIn(f"<p class='reason'>{words}</p>", html.unescape(exporter.get('/').body))
+        self.assertIn(f"<p class='reason'>{words}</p>",
+                      html.unescape(re.sub('</?span[^>]*>', '', exporter.get('/').body)))
 
     def test_without_the_hosts_network(self):
         storage = f'--storage.path={self.home}/record'

@@ -84,7 +84,7 @@ class TrueTimesTest(case.ClusterCase):
 
     def assert_at_least(self, status):
         self.assertEqual([event['at_least'] for event in verdicts(status)], [True, True])
-        self.assertRegex(self.text('/'), f'regained after at least .*? m?s, {LEFT_OUT}.*Quorum lost for at least')
+        self.assertRegex(self.text('/'), f'regained after at least .*? m?s, {LEFT_OUT}.*Quorum lost[^<]* for at least')
         self.assertRegex(self.text('/api/v1/report'), f'regained after at least .* m?s, {LEFT_OUT}')
         self.assertRegex(self.exporter.log(), '"quorum regained".* lost_at_least_seconds=')
 
@@ -166,7 +166,11 @@ class TrueTimesTest(case.ClusterCase):
         self.lab.cut(1, wait=False)  # so the exporter sees corosync before it has found the others
         self.lab.start(1, wait=False)
         self.wait_for('not_quorate')
-        self.assert_at_least(self.heal())
+        status = self.heal()
+        self.assert_at_least(status)
+        self.assertEqual(['or_earlier' in event for event in verdicts(status)], [True, False])
+        for path in ('/', '/api/v1/report'):
+            self.assertIn('uorum lost (at this time or earlier)', self.text(path))
 
     def test_what_happens_in_a_pause_of_the_exporter_has_bounds_for_its_time_and_length(self):
         self.start()

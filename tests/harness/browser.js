@@ -13,14 +13,16 @@ let faults;
 
 const requests = {
   // Opens `url` in a new context.
-  async open({url, script = true, width = 1280, height = 900, dark = false}) {
+  async open({url, script = true, width = 1280, height = 900, dark = false, media = null, zone}) {
     await context?.close();
     context = await browser.newContext({
       javaScriptEnabled: script,
       viewport: {width, height},
       colorScheme: dark ? 'dark' : 'light',
+      timezoneId: zone,
     });
     page = await context.newPage();
+    await page.emulateMedia({media});
     faults = [];
     // The browser also reports styles and scripts here that the policy refuses.
     page.on('console', (message) => {

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A cluster with a browser in its first node."""
 
+import json
 import pathlib
 
 import browser
@@ -43,6 +44,36 @@ class PageCase(case.ClusterCase):
         self.browser.screenshot(SCREENSHOTS / f'{name}.png', whole)
         self.assertEqual(self.browser.evaluate('''[...document.querySelectorAll(".card")]
             .filter((card) => card.scrollWidth > card.clientWidth).map((card) => card.className)'''), [])
+
+    def assert_whole_words(self, selector):
+        """Each word in these elements must be in sight, and in one line unless it is wider than a line."""
+        faults = self.browser.evaluate(f'''(() => {{
+            const elements = document.querySelectorAll({json.dumps(selector)});
+            const faults = elements.length ? [] : ["there is no such element"];
+            for (const element of elements) {{
+                let block = element;
+                while (getComputedStyle(block).display === "inline") block = block.parentElement;
+                const {{paddingLeft, paddingRight, textIndent}} = getComputedStyle(block);
+                const room = block.clientWidth - [paddingLeft, paddingRight, textIndent]
+                    .reduce((sum, length) => sum + parseFloat(length), 0);
+                const edge = Math.min(block.getBoundingClientRect().right, innerWidth);
+                const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+                while (texts.nextNode()) {{
+                    for (const {{0: word, index}} of texts.currentNode.data.matchAll(/\\S+/g)) {{
+                        const range = new Range();
+                        range.setStart(texts.currentNode, index);
+                        range.setEnd(texts.currentNode, index + word.length);
+                        const parts = [...range.getClientRects()];
+                        const width = parts.reduce((sum, part) => sum + part.width, 0);
+                        // The padding of a command takes a few pixels.
+                        if (parts.length > 1 && width < room - 8) faults.push(`broken: ${{word}}`);
+                        if (parts.some((part) => part.right > edge + 1)) faults.push(`cut off: ${{word}}`);
+                    }}
+                }}
+            }}
+            return faults;
+        }})()''')
+        self.assertEqual(faults, [])
 
     def assert_no_fault(self):
         self.assertEqual(self.browser.faults(), [])

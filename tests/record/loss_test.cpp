@@ -92,7 +92,8 @@ TEST(LossTest, AnEndOrABeginningThatTheExporterHasNotSeenIsSaid) {
             "Quorum regained after at least 4.2 s" + left_out);
   Story crashed = quorate().disconnect().wait(14s);
   regains(connects_alone(crashed, ring(1, 24)).wait(699ms));
-  EXPECT_EQ(lengths_in(shown_with(crashed)).back(), "Quorum lost for at least 699 ms" + left_out);
+  EXPECT_EQ(lengths_in(shown_with(crashed)).back(),
+            "Quorum lost (at this time or earlier) for at least 699 ms" + left_out);
 }
 
 // The record of a run that has stopped in the middle of its loss, and the start of the next one.

@@ -71,13 +71,15 @@ class SymptomsTest : public ::testing::Test {
       }
     }
     EXPECT_EQ(snapshot_.news.size(), changes);
-    EXPECT_EQ(found_in_text(text_of(snapshot_.news)).entries.size(), changes);
+    recorded = found_in_text(text_of(snapshot_.news)).entries;
+    EXPECT_EQ(recorded.size(), changes);
     logged_ += changes;
     EXPECT_EQ(std::ranges::count(log_file_.text(), '\n'), logged_);
     return texts;
   }
 
   Totem counters = totem();
+  std::vector<RecordEntry> recorded;  // what the record has of the last sentences()
 
  private:
   Moment now_ = beginning;
@@ -159,6 +161,29 @@ TEST_F(SymptomsTest, ASuspectedNetworkFaultHasABeginningAndAnEnd) {
       sentences(),
       ElementsAre("Corosync cannot form a ring, and suspects a firewall or the network interface",
                   "Corosync no longer suspects the network"));
+}
+
+TEST_F(SymptomsTest, WhatTheFirstReadingOfAConnectionFindsMayBeOlder) {
+  take(configuration({{id(1), three_nodes().at(id(1))}, {id(4), {.configured = true}}}));
+  take(SourceRead{Source::cmap});
+  take(Disconnected{lost});
+  sentences();
+  counters.network_fault = true;
+  connect();
+  const std::vector<std::string> found{
+      "node 4 was removed from the configuration (at this time or earlier)",
+      "node2 and node3 were added to the configuration (at this time or earlier)",
+      "or the network interface (at this time or earlier)"};
+  EXPECT_THAT(sentences(), ElementsAre("Connected to corosync: quorate",
+                                       "N" + found[0].substr(1) + "; " + found[1],
+                                       ::testing::EndsWith(found[2])));
+  for (const std::string& words : found) {
+    EXPECT_THAT(report_of(recorded), ::testing::HasSubstr(words + "\n"));
+  }
+
+  take(SourceRead{Source::cmap});
+  take(configuration({{id(1), three_nodes().at(id(1))}}));
+  EXPECT_THAT(sentences(), ElementsAre("node2 and node3 were removed from the configuration"));
 }
 
 TEST_F(SymptomsTest, APauseHasItsLength) {

@@ -168,6 +168,53 @@ TEST(TimesTest, RoundingPutsNoSilenceBeforeTheEventsOfTheLastAnswer) {
               ::testing::ContainsRegex("reloaded.*\n.*last answer"));
 }
 
+TEST(TimesTest, TheReportSaysOfItsTimesWhatThePageSays) {
+  const std::string report = report_of(entries_of_version_1());
+  const std::string label = "# node1 times: ";
+  ASSERT_THAT(report, HasSubstr(label));
+  const std::size_t from = report.find(label) + label.size();
+  const std::string words = report.substr(from, report.find('\n', from) - from);
+  EXPECT_THAT(words, HasSubstr("links, tokens, pauses and syncs can be one poll late"));
+  EXPECT_THAT(status_page(status_after(quorate()), {}), HasSubstr("'begun'>" + words));
+}
+
+TEST(TimesTest, AVerdictThatAConnectionFindsMayBeOlder) {
+  Story story = three_quorate();
+  const auto connect = [&](bool quorate, RingId found) {
+    story.disconnect().wait(14s).connect().node_list({.ring = found, .members = ids({1})});
+    return newest_sentence(story.verdict(quorate, found));
+  };
+  EXPECT_EQ(connect(false, ring(1, 24)),
+            "Quorum lost (at this time or earlier); connected to corosync: without quorum");
+  story.wait(2s);
+  EXPECT_THAT(connect(true, ring(1, 28)),
+              HasSubstr("Quorum regained (at this time or earlier) after at least 2 s"));
+  EXPECT_EQ(newest_sentence(story.wait(1s).verdict(false, ring(1, 28))), "Quorum lost");
+  const status::Status shown = status_after(story);
+  EXPECT_THAT(status_page(shown, {}),
+              HasSubstr("Quorum lost (at this time or earlier) for at least 2 s"));
+  expect_golden(status_json(shown, "1.2.3", "abc1234"), "found_at_connection.json");
+}
+
+TEST(TimesTest, TheRecordShowsWhichVerdictAConnectionFound) {
+  const Change loss{.kind = ChangeKind::quorum_lost};
+  Script script;
+  script.start().quorum(QuorumState::lost).tell(ChangeKind::connected).tell(loss);
+  script.tell(ChangeKind::connected).tell(loss, {}, Timeline::Place::newest_entry).reset("b");
+  const auto record = found_in_text(text_of(script.entries())).entries;
+  EXPECT_THAT(report_of(record), ::testing::ContainsRegex(
+                                     "quorum lost\n.*quorum lost \\(at this time or earlier\\)\n"));
+  Replay replay;
+  for (const RecordEntry& entry : record) {
+    replay.take(entry);
+  }
+  status::Status shown = status_after(three_quorate());
+  add_storage(shown, {.up = true, .history = std::make_shared<const History>(replay.history())});
+  const std::string page = status_page(shown, {});
+  EXPECT_THAT(page, HasSubstr("<span>quorum lost (at this time or earlier)")) << "before the reset";
+  EXPECT_THAT(page, HasSubstr("'what'>Quorum lost (at this time or earlier)"));
+}
+
 TEST(TimesTest, ANodeHasNoTimeFromBeforeAGapOrFromAPause) {
   const auto left_at = [](const Story& story) { return status_after(story).nodes.at(2).left_at; };
   Story story = quorate();

@@ -154,11 +154,12 @@ TEST(ChangesTest, RemovedNodesAreReportedByNameBeforeAddedNodes) {
   EXPECT_EQ(changes_of(story, with_nodes({1, 2, 3, 4})), Changes{}) << "this is the first reading";
   story.read(with_nodes({1, 2, 3, 4}));
   EXPECT_EQ(changes_of(story, with_nodes({1, 2, 3, 4})), Changes{});
-  const Changes told{
+  Changes told{
       {.kind = ChangeKind::nodes_removed, .nodes = ids({3, 4}), .names = {"node3", "node4"}},
       {.kind = ChangeKind::nodes_added, .nodes = ids({5})}};
   EXPECT_EQ(changes_of(story, with_nodes({1, 2, 5})), told);
-  // Changes while the exporter was disconnected count, too.
+  // Changes while the exporter was disconnected count, too, but their time is unknown.
+  told[0].is_at_least = told[1].is_at_least = true;
   story.disconnect().connect().node_list({.ring = ring(1, 12), .members = ids({1})});
   EXPECT_EQ(changes_of(story, with_nodes({1, 2, 5})), told);
 }

@@ -65,14 +65,16 @@ inline void add_configuration(std::vector<Change>& changes, const ClusterState& 
   if (!before.info) {
     return;
   }
-  Change removed{.kind = ChangeKind::nodes_removed};
+  const bool follows_gap =
+      before.sources.contains(Source::cmap) && !before.sources.at(Source::cmap).up;
+  Change removed{.kind = ChangeKind::nodes_removed, .is_at_least = follows_gap};
   for (const auto& [id, node] : before.nodes) {
     if (node.configured && !lists(after, id)) {
       removed.nodes.push_back(id);
       removed.names.push_back(*node.name);
     }
   }
-  Change added{.kind = ChangeKind::nodes_added};
+  Change added{.kind = ChangeKind::nodes_added, .is_at_least = follows_gap};
   for (const auto& [id, node] : after.nodes) {
     if (node.configured && !lists(before, id)) {
       added.nodes.push_back(id);

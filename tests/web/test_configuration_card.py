@@ -17,6 +17,16 @@ class ConfigurationCardTest(PageCase):
         return self.browser.evaluate(
             'document.querySelector(".configuration").offsetTop < document.querySelector(".nodes").offsetTop')
 
+    def test_commands_break_only_at_blanks(self):
+        edited = self.work / 'edited.conf'
+        edited.write_text(self.lab.conf(totem={'token': 5000}))
+        self.open(self.start_connected_exporter(1, f'--corosync.config-file={edited}'), width=620)
+        self.wait_for_page(lambda: 'corosync-cfgtool -R' in self.browser.text('.configuration'), 'advises a reload')
+        for width in range(620, 319, -10):  # so the lines end at many places
+            self.browser.evaluate(f'document.body.style.width = "{width}px"')
+            self.assert_whole_words('.configuration p')
+        self.shot('configuration-commands')
+
     def test_it_is_quiet_with_advice_and_moves_up_with_a_warning(self):
         exporter = self.start_connected_exporter(1, '--corosync.poll-interval=1s', '--config.ignore-check=even_votes')
         self.open(exporter)

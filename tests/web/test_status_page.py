@@ -2,10 +2,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """The status page in a real browser, with real clusters."""
 
+import datetime
 import functools
+import html
 import json
+import pathlib
 import re
+import subprocess
 import sys
+import time
 
 sys.path.insert(0, f'{sys.path[0]}/../harness')
 
@@ -17,6 +22,7 @@ from waiting import every, wait_until
 
 # The page must send no request for this time.
 QUIET_SECONDS = 6
+DOCS = pathlib.Path(__file__).resolve().parents[2] / 'docs'
 
 
 class UnsettledPageTest(PageCase):
@@ -67,7 +73,7 @@ class StatusPageTest(PageCase):
         self.assertAlmostEqual(float(lasted[1]), exporter.status()['quorum_lost_seconds'],
                                delta=0.01)
         self.assertIn('Quorum regained after', told)
-        self.assertIn('links, tokens and pauses can be one poll late', told)
+        self.assertIn('links, tokens, pauses and syncs can be one poll late', told)
         begun = self.browser.text('.begun time')
         self.assertIn(f'Quorum losses seen since {begun}\n1\n', self.browser.text('.facts'))
         self.assertIn(f'joins and leaves since {begun}', self.browser.text('.nodes'))
@@ -233,6 +239,30 @@ class StatusPageTest(PageCase):
         self.shot('without-javascript')
         self.assert_no_fault()
 
+    def printed_time(self):
+        head = self.browser.text('header')
+        found = re.search(r'State at (\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)\S* UTC([+-]\d\d:\d\d)?', head)
+        self.assertTrue(found, head)
+        return datetime.datetime.fromisoformat(found[1] + (found[2] or '+00:00'))
+
+    def test_a_printout_has_the_date_and_the_time_of_its_state(self):
+        exporter = self.start_connected_exporter(1)
+        self.open(exporter)
+        self.assertNotIn('State at', self.browser.text('header'))
+        for script, zone, hours in ((False, 'Asia/Kolkata', 0), (True, 'Pacific/Marquesas', -9.5),
+                                    (True, 'Asia/Kolkata', 5.5)):
+            before = int(time.time())
+            self.open(exporter, media='print', script=script, zone=zone, width=720)
+            first = self.printed_time()
+            self.assertTrue(before - 1 <= first.timestamp() <= time.time(), first)
+            self.assertEqual(first.utcoffset(), datetime.timedelta(hours=hours))
+        self.wait_for_page(lambda: self.printed_time() > first, 'has the time of a later answer')
+        self.shot('print')
+        exporter.stop()
+        stopped = time.time()
+        self.wait_for_page(lambda: 'No answer from the exporter.' in self.browser.text(), 'is outdated')
+        self.assertLessEqual(self.printed_time().timestamp(), stopped)
+
     def test_it_fits_a_phone(self):
         exporter = self.start_connected_exporter(1)
         for dark in (False, True):
@@ -277,6 +307,25 @@ class RunbookTest(PageCase):
         markers = self.browser.evaluate(
             '[...document.querySelectorAll("li > ul > li")].map(item => getComputedStyle(item).listStyleType)')
         self.assertEqual(set(markers), {'disc'})
+
+    def test_commands_break_only_at_blanks(self):
+        exporter = self.start_exporter(1)
+        for width, media in ((320, 'screen'), (360, 'screen'), (390, 'screen'), (430, 'screen'), (720, 'print')):
+            with self.subTest(width=width, media=media):
+                self.open_runbook(exporter, width=width, media=media)
+                self.assert_whole_words('code')
+
+    def test_a_copy_of_a_command_is_its_text_in_the_manual(self):
+        manual = subprocess.run(['cmark', DOCS / 'runbook.md', DOCS / 'checks.md'],
+                                capture_output=True, text=True, check=True).stdout
+        commands = {html.unescape(text).strip() for text in re.findall('<code[^>]*>([^<]*)', manual)}
+        self.assertIn('corosync-quorumtool -s', commands)
+        self.open_runbook(self.start_exporter(1), width=320)
+        copies = self.browser.evaluate('''[...document.querySelectorAll("code")].map((command) => {
+            getSelection().selectAllChildren(command);
+            return getSelection().toString().trim();
+        })''')
+        self.assertEqual(commands - set(copies), set())
 
     def test_it_fits_screens_and_phones(self):
         exporter = self.start_exporter(1)
