@@ -39,7 +39,7 @@ class NamesakesTest(unittest.TestCase):
         firing = evaluation.firing(groups, [group['name'] for group in groups], watch, {
             name: samples for both in twins for one in both for name, samples in one.series().items()
             if not any(instance in name for instance in hidden)})
-        return [(one, [time for time, alerts in firing.items() if any(alert['cluster'] == one.name for alert in alerts)])
+        return [(one, [time for time, alerts in firing.items() if one.name in [alert['cluster'] for alert in alerts]])
                 for one, _ in twins]
 
     def unseen(self, nodes):
@@ -49,7 +49,8 @@ class NamesakesTest(unittest.TestCase):
     def assert_silent(self, then, **how):
         """Node 2 is gone in one cluster, and node 1 in the other. So 1 and 2 seem to miss each other."""
         stories = [[(THREE, [('stop', 2), 420, *steps]), (THREE, [('stop', 1)])] for steps in then]
-        self.assertEqual([f'{one}: {times}' for one, times in self.pages(stories, no_targets=(2, 1), **how) if times], [])
+        pages = self.pages(stories, no_targets=(2, 1), **how)
+        self.assertEqual([f'{one}: {times}' for one, times in pages if times], [])
 
     def test_a_failed_scrape_is_no_split(self):
         self.assert_silent([self.unseen([1]), self.unseen([3]), self.unseen([1, 3])])
@@ -58,7 +59,7 @@ class NamesakesTest(unittest.TestCase):
         self.assert_silent([[], self.unseen([1, 3])] * 3, pause=range(900, 990))
 
     def test_a_further_failure_is_no_split(self):
-        self.assert_silent([each([node], *failure) for node in (1, 3) for failure in (['stop'], ['reset'], ['cut'])] * 2)
+        self.assert_silent([[(failure, node)] for node in (1, 3) for failure in ('stop', 'reset', 'cut')] * 2)
 
     def test_a_pair_that_splits_is_told(self):
         for before, after, delay in (([], [], 0), ([], [5, *self.unseen([1])], 0), (self.unseen([1, 2]), [], 120)):
