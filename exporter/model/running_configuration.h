@@ -3,7 +3,7 @@
 //
 // A reload applies only some options, and at a conflict turns one of them or the device off. A
 // start applies all options, and ends corosync at most conflicts. The functions follow
-// votequorum_readconfig in exec/votequorum.c, whose rules are the same from 2.4.6 to 3.1.10.
+// votequorum_readconfig in exec/votequorum.c, whose rules are the same from 2.4.6 to 3.2.0.
 //
 // Pure functions on plain values.
 #pragma once
