@@ -2,6 +2,7 @@
 #include "status/elements.h"
 
 #include <chrono>
+#include <cstddef>
 #include <ranges>
 #include <string>
 #include <utility>
@@ -39,12 +40,13 @@ Html age_element(SteadyTime since, Moment now) {
 }
 
 Html with_whole_words(std::string_view text) {
+  constexpr std::size_t fits_a_phone = 23;
   Html html;
   std::string_view blank;
   for (const auto part : std::views::split(text, ' ')) {
     const std::string_view word{part};
     html << std::exchange(blank, " ");
-    if (word.contains('-')) {
+    if (word.contains('-') && word.size() <= fits_a_phone) {
       html << "<span class='word'>" << word << "</span>";
     } else {
       html << word;

@@ -24,7 +24,8 @@ namespace corosync_exporter::status {
 // The time since something. The script updates it.
 [[nodiscard]] Html age_element(SteadyTime since, Moment now);
 
-// For a text that may have a command. A browser would break its words after a hyphen.
+// For a text that may have a command. A browser would break its words after a hyphen. Long
+// words still break, so that nothing is cut off.
 [[nodiscard]] Html with_whole_words(std::string_view text);
 
 // `name`: good, info, warning, critical or unknown.

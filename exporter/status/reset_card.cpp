@@ -46,7 +46,7 @@ Html signs_before(const ResetStory& story, Moment now) {
          << "</p><ul>";
     for (const Told& told : story.before) {
       html << "<li>" << time_element(on_clock(record_clock, told.at), now) << "<span>"
-           << with_whole_words(in_words(told)) << "</span></li>";
+           << in_words(told) << "</span></li>";
     }
     html << "</ul>";
   }

@@ -16,8 +16,7 @@ function(read_checks document result)
 endfunction()
 
 # A browser would break a command after a hyphen or a slash. So each word with punctuation gets a span that prevents
-# this. One that may be wider than a phone's line gets the class "word", which can break. The others do not, because
-# that class also parts a word from the full stop after it, and hides the whole command from the browser's search.
+# this. One that may be wider than a phone's line gets the class "long", which can break there.
 function(keep_words_whole html result)
   set(done "")
   string(REPEAT "[^< \n]" 24 long)
@@ -31,7 +30,7 @@ function(keep_words_whole html result)
     string(SUBSTRING "${before}" ${start} -1 code)
     string(SUBSTRING "${before}" 0 ${start} before)
     string(REGEX REPLACE "[^ \n]*[^ \nA-Za-z0-9_][^ \n]*" "<span>\\0</span>" code "${code}")
-    string(REGEX REPLACE "<span>(${long})" "<span class=\"word\">\\1" code "${code}")
+    string(REGEX REPLACE "<span>(${long})" "<span class=\"long\">\\1" code "${code}")
     string(APPEND done "${before}${code}</code>")
     string(FIND "${html}" "</code>" end)
   endwhile()

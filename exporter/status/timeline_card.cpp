@@ -19,7 +19,7 @@ Html timeline_entry(const TimelineEntry& entry, Moment now, std::optional<Length
   const std::string_view weight = name_of(weight_of(entry));
   Html html;
   html << "<li class='" << weight << "'>" << time_element(first.at, now) << icon(weight)
-       << "<span class='what'>" << with_whole_words(sentence(entry)) << "</span><span class='ago'>";
+       << "<span class='what'>" << sentence(entry) << "</span><span class='ago'>";
   if (loss_so_far) {
     html << for_at_least(loss_so_far->is_at_least)
          << age_element(now.steady - loss_so_far->lasted, now) << " so far";

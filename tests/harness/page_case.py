@@ -45,8 +45,10 @@ class PageCase(case.ClusterCase):
         self.assertEqual(self.browser.evaluate('''[...document.querySelectorAll(".card")]
             .filter((card) => card.scrollWidth > card.clientWidth).map((card) => card.className)'''), [])
 
-    def assert_whole_words(self, selector):
-        """Each word in these elements must be in sight, and in one line unless it is wider than a line."""
+    def assert_whole_words(self, selector, may_break=None):
+        """Each word in these elements must be in sight, and in one line unless it is wider than a line.
+
+        `may_break` is a long word of the user's, which must only be in sight."""
         faults = self.browser.evaluate(f'''(() => {{
             const elements = document.querySelectorAll({json.dumps(selector)});
             const faults = elements.length ? [] : ["there is no such element"];
@@ -73,7 +75,13 @@ class PageCase(case.ClusterCase):
             }}
             return faults;
         }})()''')
-        self.assertEqual(faults, [])
+        self.assertEqual([fault for fault in faults if not fault.startswith(f'broken: {may_break}')], [])
+
+    def not_found(self, selector):
+        """The texts of these elements that the browser's search misses."""
+        return self.browser.evaluate(f'''[...document.querySelectorAll({json.dumps(selector)})]
+            .map((element) => element.innerText)
+            .filter((text) => (getSelection().removeAllRanges(), !window.find(text)))''')
 
     def assert_no_fault(self):
         self.assertEqual(self.browser.faults(), [])

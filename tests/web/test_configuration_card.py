@@ -24,8 +24,9 @@ class ConfigurationCardTest(PageCase):
         self.wait_for_page(lambda: 'corosync-cfgtool -R' in self.browser.text('.configuration'), 'advises a reload')
         for width in range(620, 319, -10):  # so the lines end at many places
             self.browser.evaluate(f'document.body.style.width = "{width}px"')
-            self.assert_whole_words('.configuration p')
+            self.assert_whole_words('.configuration p', may_break=edited)
         self.shot('configuration-commands')
+        self.assertEqual(self.not_found('.configuration p'), [])
 
     def test_it_is_quiet_with_advice_and_moves_up_with_a_warning(self):
         exporter = self.start_connected_exporter(1, '--corosync.poll-interval=1s', '--config.ignore-check=even_votes')

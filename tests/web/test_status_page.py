@@ -310,7 +310,8 @@ class RunbookTest(PageCase):
 
     def test_commands_break_only_at_blanks(self):
         exporter = self.start_exporter(1)
-        for width, media in ((320, 'screen'), (360, 'screen'), (390, 'screen'), (430, 'screen'), (720, 'print')):
+        for width, media in ((320, 'screen'), (360, 'screen'), (390, 'screen'), (430, 'screen'),
+                             (701, 'screen'), (720, 'print')):
             with self.subTest(width=width, media=media):
                 self.open_runbook(exporter, width=width, media=media)
                 self.assert_whole_words('code')
@@ -326,6 +327,10 @@ class RunbookTest(PageCase):
             return getSelection().toString().trim();
         })''')
         self.assertEqual(commands - set(copies), set())
+
+    def test_the_search_of_a_desktop_finds_each_command(self):
+        self.open_runbook(self.start_exporter(1))
+        self.assertEqual(self.not_found('code:not(pre code)'), [])
 
     def test_it_fits_screens_and_phones(self):
         exporter = self.start_exporter(1)
