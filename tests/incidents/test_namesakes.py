@@ -70,6 +70,10 @@ class NamesakesTest(unittest.TestCase):
                     self.assertIn(min(times, default=END) - split, range(15, 15 + self.STEPS * self.INTERVAL + delay))
                     self.assertEqual(times, list(range(times[0], END + 1, self.INTERVAL)))
 
+    def test_a_short_split_is_told_although_corosync_then_restarts(self):
+        stories = [[(PAIR, [('cut', 2), 20 + self.INTERVAL, ('stop', 2), 2, ('start', 2)]), (PAIR, [])]] * 8
+        self.assertEqual([str(one) for one, times in self.pages(stories) if not times], [])
+
 
 class EachMinuteTest(NamesakesTest):
     INTERVAL = 60
