@@ -73,7 +73,6 @@ class MaintenanceCase(case.ClusterCase):
             stop, = [node.get('stop') for node in self.exporters[asked].status()['nodes'] if node['id'] == about]
             self.assertEqual(stop, {key: answer[key] for key in answer if re.match('may|cause|reason|votes|note', key)})
             row = re.search(rf"'more'>id {about}\b.*?</tr>", self.exporters[asked].get('/').body)[0]
-            row = re.sub("<span class='word'>(.*?)</span>", r'\1', row)
             self.assertEqual([html.unescape(re.sub('<.*?>', '', text))
                               for text in re.findall(r"'more(?: note)?'>((?:may stop|note): .*?)</span>(?! ago)", row)],
                              [answer['reason'], *(f'note: {note}' for note in answer.get('notes', ()))])
