@@ -209,6 +209,28 @@ class DisturbedTest(PlaybookCase):
         self.addCleanup(self.monitor.run, 'rm', '-r', DIRECTORY)
         self.assert_stops('would replace.* targets.yml', '--limit=monitor')
 
+    def test_the_advice_for_targets_without_their_first_line_keeps_both_clusters(self) -> None:
+        targets = self.start_without_targets()
+        a, b = self.use_inventory('node[1:2] corosync_exporter_cluster=a', 'node3 corosync_exporter_cluster=b')
+        self.assert_changes(['monitor'], '--limit=monitor', a, b)
+        sound = targets.read_text()
+        targets.write_text(sound.partition('\n')[2])
+        self.assert_stops(r'written: corosync.alerts.rules.yml, corosync.recording.rules.yml, targets.yml\. '
+                          'Move them.*all inventories', '--limit=monitor', a)
+        self.monitor.run('sh', '-c', f'mv {DIRECTORY}/*.yml /root')
+        self.wait_for_targets()
+        self.assert_changes(['monitor'], '--limit=monitor', a, b)
+        self.assertEqual(targets.read_text(), sound)
+        self.wait_for_targets('node1', 'node2', 'node3')
+
+    def test_with_a_limit_it_goes_on_without_an_unreachable_node_and_keeps_its_target(self) -> None:
+        self.start_without_targets()
+        files = self.use_inventory('node1', 'node3 ansible_port=1')
+        self.assert_stops(r'\[node3\]: UNREACHABLE', *files)
+        self.assert_changes(['node1'], '--limit=corosync:!node3', *files)
+        self.assert_changes(['monitor'], '--limit=!node3', *files)
+        self.wait_for_targets('node1', 'node3')
+
 
 if __name__ == '__main__':
     main()

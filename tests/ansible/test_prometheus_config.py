@@ -88,6 +88,10 @@ class EditTest(unittest.TestCase):
                 self.assertRegex(' '.join(result['notes']), r'^line \d+ loads your own copy of the rules.* '
                                  rf'line \d+ has your own job corosync.*it scrapes {missing}\.')
 
+    def test_the_advice_to_remove_a_job_asks_for_all_inventories(self):
+        """Its targets are not in targets.yml, so nothing stops a run that lacks some."""
+        self.assertRegex(edited(BY_HAND)['notes'][-1], 'your own job.*remove .*all inventories.*-i a -i b')
+
     def test_it_takes_over_the_entries_of_the_readme(self):
         for newline in ('\n', '\r\n'):
             result = edited(pasted(README).replace('\n', newline))

@@ -4,6 +4,7 @@
 
 import importlib.util
 import json
+import os
 import pathlib
 import shutil
 import sys
@@ -94,6 +95,21 @@ class TasksTest(unittest.TestCase):
         self.assertRegex(kept.output, rf'fatal: \[damaged\].*no valid list.*-i a -i b.*-e {RETIRE}=true')
         self.assertFalse(retired.has_failed, retired.output)
         self.assertIn('no more alerts for these targets: a2:10056, b1:10056.', retired.output)
+
+    def test_the_advice_to_move_the_targets_asks_for_all_inventories(self) -> None:
+        """Without the old file, nothing stops a run that lacks an inventory."""
+        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (work / 'inventory').write_text('[corosync]\na1\n[prometheus]\nmonitor\n')
+        (work / 'corosync').mkdir()
+        (work / 'corosync/targets.yml').write_text('- targets: [a1:10056, b1:10056]')
+        (work / 'systemctl').write_text('#!/bin/sh\necho ActiveState=active; echo CanReload=yes\n')
+        (work / 'systemctl').chmod(0o755)
+
+        run = Run(work / 'inventory', '--check', '--connection=local', '--limit=prometheus',
+                  prefix=['env', f'PATH={work}:{os.environ["PATH"]}'], ansible_become=False,
+                  ansible_python_interpreter=sys.executable, ansible_pipelining=True,
+                  corosync_prometheus_config_file=f'{work}/prometheus.yml')
+        self.assertRegex(run.output, r'fatal: \[monitor\].*targets\.yml\. Move them.*all inventories.*-i a -i b')
 
 
 if __name__ == '__main__':

@@ -171,7 +171,8 @@ def _find_job(text: str, directory: str, wanted: dict[str, Any], targets: Sequen
         missing = ', '.join(target for target in targets if target not in static)
         return True, (f'line {line} has your own job {name}, which stays as it is. '
                       + (f'Check that it scrapes {missing}. ' if missing else '')
-                      + 'Remove it to get the targets of the inventory.')
+                      + "To get the playbook's job, remove yours, and run the playbook with all inventories, as in "
+                      '-i a -i b. Only their targets stay, and the playbook cannot warn you if others are missing.')
     return False, ''
 
 

@@ -48,6 +48,8 @@
     msg: >-
       {{ _corosync_prometheus_directory }} has files that the playbook would replace, and may not have written:
       {{ _corosync_prometheus_foreign.stdout_lines | join(', ') }}. Move them elsewhere.
+      Then run the playbook with all inventories, as in -i a -i b, and give each host its own name in them.
+      Only their targets go into the new targets.yml, and the playbook cannot warn you if others are missing.
   when: _corosync_prometheus_foreign.stdout | length > 0
 
 - name: Check that no target leaves
