@@ -37,11 +37,10 @@ services:
 
   prometheus:
     <<: *confined
-    image: prom/prometheus:v2.53.4
+    image: prom/prometheus:v3.17.1
     command:
       - --config.file=/etc/prometheus/prometheus.yml
       - --storage.tsdb.path=/prometheus
-      - --storage.tsdb.retention.time=15d
       - --web.listen-address=127.0.0.1:9090
       - --web.external-url=http://localhost:9090 # for the links in alerts
       - --web.console.templates=/consoles
@@ -56,7 +55,7 @@ services:
 
   alertmanager:
     <<: *confined
-    image: prom/alertmanager:v0.28.1
+    image: prom/alertmanager:v0.35.1
     user: "65534:65534" # the image's user nobody; the manual lets only this uid read alertmanager.yml
     command:
       - --config.file=/etc/alertmanager/alertmanager.yml
@@ -72,13 +71,15 @@ services:
 
   grafana:
     <<: *confined
-    image: grafana/grafana:12.4.15
+    image: grafana/grafana:13.4.1
     environment:
       GF_SERVER_HTTP_ADDR: 127.0.0.1
       GF_SERVER_HTTP_PORT: "3000"
       GF_ANALYTICS_REPORTING_ENABLED: "false"
       GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
-      GF_PLUGINS_PREINSTALL_DISABLED: "true" # nothing is fetched
+      # Nothing is fetched. The data source for Prometheus is a plugin in the image; an update of it would fail on the
+      # read-only file system, and leave it stopped. The images with the suffix -slim lack it.
+      GF_PLUGINS_PREINSTALL_DISABLED: "true"
     tmpfs: [/tmp]
     volumes:
       - ./grafana/provisioning:/etc/grafana/provisioning:ro
