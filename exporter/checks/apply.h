@@ -3,7 +3,7 @@
 //
 // Our model of corosync has holes, and after a restart there may be no way back. So each reload
 // and each restart begins with corosync's own test of the file, and a reload is never promised to
-// be enough.
+// be enough. After a rejected reload, nothing shows what the next one would do, so it has no steps.
 //
 // Pure.
 #pragma once

@@ -29,10 +29,12 @@ constexpr auto table = std::to_array<Check>({
      .finds = "After a restart, this node would run with other settings than it does now, and "
               "perhaps stay alone. [The file differs from the running "
               "configuration](corosync-conf.md), or a name in it has another address now.",
-     .remedy = "Undo or [apply the change](runbook.md#changes) as the finding advises. The finding "
-               "names the checks that the file would fail, and says if you must correct it first. "
-               "Do not reload a file that lacks the id or the address of a member, because that "
-               "cuts the member off.",
+     .remedy =
+         "Undo or [apply the change](runbook.md#changes) as the finding advises. The finding "
+         "names the checks that the file would fail, and says if you must correct it first. "
+         "Do not reload a file that lacks the id or the address of a member, because that "
+         "cuts the member off. After [a rejected reload](runbook.md#corosyncreloadfailed), the "
+         "finding cannot judge the next one, and has no steps for it.",
      .source = "`remove_ro_entries` in corosync's `exec/cfg.c`"},
     {.name = "node_listed_twice",
      .severity = Severity::warning,
@@ -214,12 +216,12 @@ constexpr auto table = std::to_array<Check>({
          "cannot join the others.",
      .remedy =
          "If the nodes have no `/etc/corosync/authkey`, create one with corosync-keygen, and copy "
-         "it to all nodes. Then [change the file](runbook.md#changes) as the finding advises. "
-         "A busy node can miss that reload, and is then cut off until it restarts. So on Proxmox "
-         "VE, [stop HA](runbook.md#restarts) for that time. "
-         "**With Pacemaker, do not reload**, not even with `pcs cluster config update crypto`, but "
-         "[restart the whole cluster in a downtime](runbook.md#restarts). Maintenance mode is not "
-         "enough, because diskless sbd still resets that node. "
+         "it to all nodes. Then [change the file](runbook.md#changes) as the finding advises, and "
+         "[restart the whole cluster in a downtime](runbook.md#restarts). **Do not reload**, not "
+         "even with `pcs cluster config update crypto`. That can cut a node off, and Pacemaker "
+         "then "
+         "fences it. Maintenance mode is not enough, because diskless sbd still resets that node. "
+         "On Proxmox VE, saving the file is a reload, so [stop HA](runbook.md#restarts) first. "
          "If you change to knet, [keep each node's name and id](runbook.md#pacemaker).",
      .source = "corosync.conf(5); corosync's `exec/totemconfig.c`"},
 });

@@ -285,4 +285,24 @@ bool file_keeps_only_dead_links(const View& view) {
   });
 }
 
+std::optional<std::string> node_left_without_address(const View& view) {
+  const NextStart* const next = view.next_start();
+  const RunningConfiguration* const running = view.running_configuration();
+  const auto has_address = [](const ListedNode& node) { return !node.links.empty(); };
+  // The changes are known even after a rejected reload, unlike the loaded list.
+  const auto may_take_one = [](const SettingChange& change) {
+    return change.key == "nodelist.node" || change.key.ends_with("_addr");
+  };
+  if (next == nullptr || running == nullptr || std::ranges::none_of(next->changes, may_take_one) ||
+      std::ranges::none_of(next->nodes, has_address)) {
+    return std::nullopt;
+  }
+  for (const ListedNode& node : next->nodes) {
+    if (!has_address(node) && !std::ranges::contains(running->nodes, node)) {
+      return !node.name.empty() ? node.name : node.id ? "node " + to_string(*node.id) : "a node";
+    }
+  }
+  return std::nullopt;
+}
+
 }  // namespace corosync_exporter::model

@@ -99,12 +99,20 @@ class EditsTest(lone_corosync.LoneCase):
                     self.assertEqual(FOR_THE_DEVICE in said, needs_more, said)
                     self.assertEqual(said.endswith('"Devices" in the runbook.'), needs_more, said)
 
-            for totem, caution in (({'token': 2000}, 'Then reload once more'),
-                                   ({'crypto_cipher': 'aes128'}, 'With Pacemaker, do not reload')):
-                with self.subTest(totem):
-                    said = self.assert_verdict(conf(2, device=device(algorithm='lms'), totem=totem), APPLY)
-                    self.assertIn(caution, said)
-                    self.assertIn('restart the whole cluster' if IS_COROSYNC_2 else FOR_THE_DEVICE, said)
+            said = self.assert_verdict(conf(2, device=device(algorithm='lms'), totem={'token': 2000}), APPLY)
+            self.assertIn('Then reload once more', said)
+            self.assertIn(FOR_THE_DEVICE, said)
+            said = self.assert_verdict(conf(2, device=device(algorithm='lms'), totem={'crypto_cipher': 'aes128'}), APPLY)
+            self.assertRegex(said, 'Do not reload, .*restart the whole cluster')
+            self.assertNotIn('cfgtool', said)
+
+    def test_ffsplit_without_its_one_vote_is_held_back(self):
+        def without_votes(algorithm):
+            return conf(2, device={'net': device(algorithm=algorithm)['net']})
+
+        with self.running(without_votes('lms')):
+            self.assert_verdict(without_votes('ffsplit'), HELD_BACK, 'device_does_not_fit')
+            self.assert_verdict(conf(2, device=device()), APPLY)
 
     def test_a_node_may_be_replaced_beside_a_tie_breaker(self):
         with self.running(conf(4, quorum=TIE_BREAKER)):

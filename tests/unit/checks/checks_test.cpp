@@ -343,8 +343,7 @@ TEST(ChecksTest, EachAdviceToReloadBeginsWithTheTestOnEveryMember) {
       }
     }
   }
-  EXPECT_EQ(advising,
-            (std::set<std::string_view>{"restart_changes", "node_listed_twice", "not_encrypted"}));
+  EXPECT_EQ(advising, (std::set<std::string_view>{"restart_changes", "node_listed_twice"}));
 }
 
 TEST(ChecksTest, TheTestIsOfTheFileThatCorosyncReads) {
@@ -511,20 +510,60 @@ TEST(ChecksTest, AnEditOfANameAnIdOrAFirstAddressSaysWhatPacemakerNeeds) {
   }
 }
 
-TEST(ChecksTest, WithPacemakerNothingAdvisesAReloadOfTheEncryption) {
+TEST(ChecksTest, NothingAdvisesAReloadOfTheEncryption) {
   const auto restarts =
-      AllOf(::testing::HasSubstr("With Pacemaker, do not reload, but restart the whole cluster"),
-            ::testing::HasSubstr("Without Pacemaker, reload it"),
-            Not(::testing::HasSubstr("and reload")));
+      AllOf(::testing::ContainsRegex("Do not reload, .*corosync -t.*restart the whole cluster"),
+            Not(::testing::ContainsRegex("cfgtool|and reload|only on this node")));
   EXPECT_THAT(sentences({"not_encrypted", three().crypto(plain())}), restarts);
+  EXPECT_THAT(sentences({"not_encrypted", three().crypto(plain("sha256"))}), restarts);
   for (const char* const key : {"totem.crypto_cipher", "totem.crypto_hash", "totem.keyfile"}) {
     EXPECT_THAT(advice_on_changing(key), restarts);
-    EXPECT_THAT(advice_on_changing(key, true), ::testing::HasSubstr("Pacemaker, do not reload"));
+    EXPECT_THAT(advice_on_changing(key, true), restarts);
   }
   const NextStart also_twice{.changes = {{.key = "totem.key"}},
                              .is_parsed = true,
                              .listed_twice = ListedTwice{.kind = ListedTwice::Kind::name}};
   EXPECT_THAT(sentences({"node_listed_twice", three().on_disk(also_twice)}), restarts);
+}
+
+TEST(ChecksTest, OnlyANodeThatSharesNoQuorumRestartsAloneForANewEncryption) {
+  const auto advice = [](Configured cluster, const Remainder& left, const std::string& key) {
+    const Story story =
+        cluster.crypto(plain()).left_with(left).on_disk({.changes = {{.key = key}}}).story();
+    const Review made = review(story).value();
+    std::string all;
+    for (const Finding& finding : made.findings) {
+      all += finding.advice;
+    }
+    return all;
+  };
+  const auto alone = ::testing::ContainsRegex("corosync -t passes here, restart corosync only on");
+  const std::string cipher = "totem.crypto_cipher";
+  const Remainder cut_off{.members = ids({1}), .expected = 3, .required = 2, .quorate = false};
+  EXPECT_THAT(advice(three(), cut_off, cipher), alone);
+  EXPECT_THAT(advice(four(), {ids({1, 2}), 4, 3, false, false, false}, cipher), alone);
+  EXPECT_THAT(advice(two().with(two_node), {ids({1}), 2, 1}, cipher), alone);
+  EXPECT_THAT(advice(three(), {ids({1, 2}), 3, 2}, cipher), Not(alone));
+  EXPECT_THAT(advice(three(), cut_off, "totem.token"), Not(alone));
+}
+
+TEST(ChecksTest, EachMembersCardIsReadBeforeAReloadOfTheNodeList) {
+  const auto asks = ::testing::ContainsRegex("no member's card advises against a reload.*cfgtool");
+  for (const char* const key : {"nodelist.node", "nodelist.node.ring1_addr"}) {
+    EXPECT_THAT(advice_on_changing(key), asks);
+  }
+  EXPECT_THAT(sentences({"node_listed_twice", beside(id(2), "alpha", {{0, "10.0.0.2"}})}), asks);
+  EXPECT_THAT(advice_on_changing("totem.token"), Not(asks));
+}
+
+TEST(ChecksTest, AFileThatLeavesFfsplitWithoutItsOneVoteIsHeldBack) {
+  const auto held_back = ::testing::HasSubstr("Do not apply this file");
+  const Configured lms = two().with_device("lms", {});
+  const Configured without_vote = two().with_device("ffsplit", {});
+  EXPECT_THAT(advice_to_apply(lms, without_vote), held_back);
+  EXPECT_THAT(advice_to_apply(lms, two().with_device("ffsplit", 2)), held_back);
+  EXPECT_THAT(advice_to_apply(lms, two().with_device("ffsplit", 1)), Not(held_back));
+  EXPECT_THAT(advice_to_apply(without_vote, without_vote, "totem.token"), Not(held_back));
 }
 
 TEST(ChecksTest, EachRemedyOfTheManualLinksToTheConditionsOfAChange) {
@@ -616,7 +655,8 @@ TEST(ChecksTest, AnEditGetsTheFindingsThatItWouldGetInForceAndAWarningHoldsItBac
       const auto holds_back = AllOf(::testing::ContainsRegex("but correct it|First correct"),
                                     Not(::testing::ContainsRegex("apply it|cfgtool|restart the")));
       EXPECT_EQ(::testing::Value(advice, holds_back),
-                !warnings.empty() || said.contains("device cannot vote"))
+                !warnings.empty() || said.contains("device cannot vote") ||
+                    said.contains("only if the device's votes are set to 1"))
           << advice;
     }
 

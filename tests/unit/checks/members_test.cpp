@@ -26,33 +26,29 @@ ListedNode second_with(std::vector<ListedLink> links, std::optional<NodeId> its_
   return {.id = its_id, .name = "node2", .links = std::move(links)};
 }
 
-// It is not encrypted, so two findings say how to apply the file.
-Configured edited(const Entries& loaded, const Entries& file) {
-  Configured cluster =
-      Configured{}.listing(loaded).crypto(Crypto{.cipher = "none", .hash = "none"});
-  return cluster.on_disk({.changes = {{.key = "nodelist.node.nodeid"}},
+Configured edited(const Entries& loaded, const Entries& file,
+                  const std::string& key = "nodelist.node.nodeid") {
+  Configured cluster = Configured{}.listing(loaded);
+  return cluster.on_disk({.changes = {{.key = key}},
                           .is_parsed = true,
                           .quorum = Configured{}.listing(file).quorum,
                           .nodes = file});
 }
 
+std::string advice_in(const Story& story) {
+  const Review review = review_of(View{story.state(), story.now().steady}, {}).value();
+  EXPECT_EQ(review.findings.at(0).check, "restart_changes");
+  return review.findings.at(0).advice;
+}
+
 void expect_reload(const Story& story, bool is_advised) {
-  int with_steps = 0;
-  for (const Finding& finding :
-       review_of(View{story.state(), story.now().steady}, {}).value().findings) {
-    if (finding.check != "restart_changes" && finding.check != "not_encrypted") {
-      continue;
-    }
-    ++with_steps;
-    if (is_advised) {
-      EXPECT_THAT(finding.advice, HasSubstr("corosync-cfgtool -R"));
-    } else {
-      EXPECT_THAT(finding.advice,
-                  AllOf(Not(HasSubstr("cfgtool")),
-                        ContainsRegex("do not reload it.*\"Changes\".*corosync -t.*restart the")));
-    }
+  if (is_advised) {
+    EXPECT_THAT(advice_in(story), HasSubstr("corosync-cfgtool -R"));
+  } else {
+    EXPECT_THAT(advice_in(story),
+                AllOf(Not(HasSubstr("cfgtool")),
+                      ContainsRegex("do not reload it.*\"Changes\".*corosync -t.*restart the")));
   }
-  EXPECT_EQ(with_steps, 2);
 }
 
 TEST(MembersTest, NoFindingAdvisesAReloadOfAFileThatLacksOne) {
@@ -97,6 +93,26 @@ TEST(MembersTest, AnEntryMayChangeInAllElse) {
 TEST(MembersTest, ANodeThatHasStoppedIsRemovedByAReload) {
   const Remainder alone{.members = ids({1}), .expected = 2, .required = 2, .quorate = false};
   expect_reload(edited({first, second}, {first}).left_with(alone).story(), true);
+}
+
+TEST(MembersTest, AFileInWhichANodeThatIsOffLosesItsAddressIsHeldBack) {
+  const auto advice = [](const ListedNode& loaded, const ListedNode& next, const char* key) {
+    return advice_in(edited({first, second, loaded}, {first, second, next}, key)
+                         .left_with({.members = ids({1, 2}), .expected = 3, .required = 2})
+                         .story());
+  };
+  const auto names = [](const std::string& node) {
+    return ::testing::EndsWith("First correct the edited file, in which " + node +
+                               " has no address.");
+  };
+  const ListedNode third{.id = id(3), .name = "node3", .links = {{0, "10.0.0.3"}}};
+  const ListedNode lost{.id = id(3), .name = "node3"};
+  EXPECT_THAT(advice(third, lost, "nodelist.node.ring0_addr"), names("node3"));
+  EXPECT_THAT(advice(third, {.id = id(3)}, "nodelist.node.ring0_addr"), names("node 3"));
+  EXPECT_THAT(advice(third, {.id = id(4), .name = "new"}, "nodelist.node"), names("new"));
+  for (const char* const key : {"totem.token", "nodelist.node.ring1_addr", "nodelist.node"}) {
+    EXPECT_THAT(advice(lost, lost, key), HasSubstr("corosync-cfgtool -R")) << "it is loaded";
+  }
 }
 
 TEST(MembersTest, WithoutIdsTheAddressesDecide) {
