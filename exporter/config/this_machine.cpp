@@ -6,6 +6,7 @@
 
 #include <arpa/inet.h>
 #include <ifaddrs.h>
+#include <netdb.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <sys/utsname.h>
@@ -43,8 +44,10 @@ bool has_address(const Descriptor& probe, sockaddr_in6 address) {
 }
 
 template <class Address>
-std::optional<bool> is_local(int family, const Address& address) {
-  const Descriptor probe{socket(family, SOCK_DGRAM | SOCK_CLOEXEC, 0)};
+std::optional<bool> is_local(const addrinfo& parsed) {
+  Address address{};
+  std::memcpy(&address, parsed.ai_addr, sizeof address);
+  const Descriptor probe{socket(parsed.ai_family, SOCK_DGRAM | SOCK_CLOEXEC, 0)};
   if (probe.get() < 0) {
     return errno == EAFNOSUPPORT ? std::optional{false} : std::nullopt;
   }
@@ -60,13 +63,16 @@ in_addr_t ipv4_of(const sockaddr* address) {
 }  // namespace
 
 std::optional<bool> is_this_machine(const std::string& host) {
-  if (sockaddr_in address{}; inet_pton(AF_INET, host.c_str(), &address.sin_addr) == 1) {
-    address.sin_family = AF_INET;
-    return is_local(AF_INET, address);
+  addrinfo hints{};
+  hints.ai_flags = AI_NUMERICHOST;
+  hints.ai_socktype = SOCK_DGRAM;
+  if (addrinfo* parsed = nullptr; getaddrinfo(host.c_str(), nullptr, &hints, &parsed) == 0) {
+    const std::unique_ptr<addrinfo, decltype(&freeaddrinfo)> owner{parsed, freeaddrinfo};
+    return parsed->ai_family == AF_INET ? is_local<sockaddr_in>(*parsed)
+                                        : is_local<sockaddr_in6>(*parsed);
   }
-  if (sockaddr_in6 address{}; inet_pton(AF_INET6, host.c_str(), &address.sin6_addr) == 1) {
-    address.sin6_family = AF_INET6;
-    return is_local(AF_INET6, address);
+  if (host.contains('%')) {  // the lookup of a zone needs a descriptor, too
+    return std::nullopt;
   }
   utsname machine{};
   return model::is_equal_host(host, "localhost") ||

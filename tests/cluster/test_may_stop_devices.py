@@ -21,6 +21,7 @@ def device(votes=1, **net):
 class DeviceCase(MaintenanceCase):
     NODES = 2
     QNETD_NODE = None
+    IP_VERSION = 4
 
     @classmethod
     def setUpClass(cls):
@@ -34,7 +35,7 @@ class DeviceCase(MaintenanceCase):
         self.start_exporters()
 
     def start_daemons(self):
-        self.device.start_arbiter(self.QNETD_NODE)
+        self.device.start_arbiter(self.QNETD_NODE, self.IP_VERSION)
         self.lab.undo_faults()
         self.device.start_voting(lab.SETTLE_SECONDS)  # the ring must form first
 
@@ -131,6 +132,25 @@ class QnetdOnAnotherAddressOfANodeTest(DeviceCase):
         self.lab.stop(1)
         self.device.kill_arbiter()
         self.assert_quorate([2], False)
+
+
+class QnetdOnALinkLocalAddressTest(DeviceCase):
+    """Node 2 has the same address, but in another zone."""
+
+    CONF = {'device': device(host='fe80::1%link0')}
+    QNETD_NODE = 1
+    IP_VERSION = 6
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        for node, zone in ((1, 'link0'), (2, 'lo')):
+            subprocess.run(cls.lab.command(node, 'ip', 'address', 'add', 'fe80::1/64', 'dev', zone, 'nodad'), check=True)
+
+    def test_that_node_must_not_stop(self):
+        self.wait_for_answer(1, 1, False, 'qnetd_stops')
+        self.wait_for_answer(2, 2, True, 'device')
+        self.assertIn('qnetd would stop', self.wait_for_script(2, ['node1'], 1))
 
 
 class QnetdWithASimilarNameTest(DeviceCase):

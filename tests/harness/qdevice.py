@@ -37,14 +37,15 @@ class Qdevice:
         subprocess.run(lab.switch_command(
             'ip', 'address', 'add', f'{ARBITER}/24', 'dev', 'link0'), check=True)
 
-    def start_arbiter(self, node=None):
+    def start_arbiter(self, node=None, ip_version=4):
         """On the switch, or where it should not run: on a node.
 
         Returns once it listens, because a device that is refused sleeps for a random part of its timeout."""
         def there(*command):
             return self._lab.command(node, *command) if node else self._lab.switch_command(*command)
 
-        self._start('arbiter', there('sh', '-c', 'mkdir -p /run/corosync-qnetd && exec corosync-qnetd -f -4 -s off'))
+        self._start('arbiter', there(
+            'sh', '-c', f'mkdir -p /run/corosync-qnetd && exec corosync-qnetd -f -{ip_version} -s off'))
         wait_until(lambda: subprocess.check_output(there('ss', '-Hltn', 'sport', '5403')), VOTE_SECONDS,
                    'qnetd listens')
 
