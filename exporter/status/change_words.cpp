@@ -227,7 +227,8 @@ std::string phrase(const Told& told, std::optional<Length> loss_so_far) {
     case ChangeKind::exporter_stopped:
       return "the exporter stopped";
     case ChangeKind::exporter_killed:
-      return "the exporter ended without a clean stop; the machine kept running";
+      return "the exporter ended without a clean stop (at this time or later); the machine kept "
+             "running";
     case ChangeKind::host_reset:
       return "last entry before this machine stopped without a shutdown";
     case ChangeKind::entries_dropped:
@@ -235,6 +236,13 @@ std::string phrase(const Told& told, std::optional<Length> loss_so_far) {
              " of the next entries: the disk did not take them";
   }
   return "";
+}
+
+// A loss that began while the exporter did not run has no event of its own.
+std::string how_early(const Told& told) {
+  return told.change.kind == ChangeKind::connected && told.quorate == false
+             ? " (this may have begun earlier)"
+             : "";
 }
 
 std::string how_late(const Told& told) {
@@ -295,7 +303,8 @@ std::string sentence(const TimelineEntry& entry, std::optional<Length> loss_so_f
   const Told* const departure = departure_in(entry);
   const auto words = [&](const Told& told) {
     const bool has_signs = departure != nullptr && told.change.kind == ChangeKind::nodes_left;
-    return phrase(told, loss_so_far) + (has_signs ? how_they_left(*departure) : "");
+    return phrase(told, loss_so_far) + (has_signs ? how_they_left(*departure) : "") +
+           (find_told(entry, ChangeKind::quorum_lost) == nullptr ? how_early(told) : "");
   };
   std::string text = words(first);
   for (const Told& told : entry.told) {

@@ -208,7 +208,7 @@ class TrueTimesTest(case.ClusterCase):
         self.assertEqual([(entry['severity'], entry['summary'])
                           for entry in status['changes'] + status['earlier_changes']
                           if entry['events'][0]['kind'] == 'connected'],
-                         [('info', 'Connected to corosync: without quorum'),
+                         [('info', 'Connected to corosync: without quorum (this may have begun earlier)'),
                           ('good', 'Connected to corosync: quorate')])
 
     def test_a_departure_has_no_time_after_a_gap(self):

@@ -63,13 +63,14 @@ TEST(HistoryTest, ShowsTheStartsAndEndsOfRunsBetweenTheEntries) {
   Script script;
   script.start().tell(ChangeKind::quorum_lost).stop().start().start();
   script.tell({.kind = ChangeKind::quorum_regained, .lasted = 2s}).reset("b");
-  EXPECT_THAT(
-      earlier_sentences(script),
-      ::testing::ElementsAre(
-          "The exporter started", "Quorum lost", "The exporter stopped", "The exporter started",
-          "The exporter ended without a clean stop; the machine kept running",
-          "The exporter started", "Quorum regained after 2 s",
-          "Last entry before this machine stopped without a shutdown", "The exporter started"));
+  EXPECT_THAT(earlier_sentences(script),
+              ::testing::ElementsAre("The exporter started", "Quorum lost", "The exporter stopped",
+                                     "The exporter started",
+                                     "The exporter ended without a clean stop (at this time or "
+                                     "later); the machine kept running",
+                                     "The exporter started", "Quorum regained after 2 s",
+                                     "Last entry before this machine stopped without a shutdown",
+                                     "The exporter started"));
 }
 
 TEST(HistoryTest, EntriesKeepTheirTimesIfTheClockWasSetBack) {

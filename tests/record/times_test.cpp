@@ -178,6 +178,16 @@ TEST(TimesTest, TheReportSaysOfItsTimesWhatThePageSays) {
   EXPECT_THAT(status_page(status_after(quorate()), {}), HasSubstr("'begun'>" + words));
 }
 
+TEST(TimesTest, ALossThatTheFirstConnectionFindsMayHaveBegunEarlier) {
+  const auto first_sentence = [](bool quorate) {
+    Story story = Story{}.connect().node_list({.ring = ring(1, 8), .members = ids({1})});
+    return newest_sentence(story.verdict(quorate, ring(1, 8)));
+  };
+  EXPECT_EQ(first_sentence(false),
+            "Connected to corosync: without quorum (this may have begun earlier)");
+  EXPECT_EQ(first_sentence(true), "Connected to corosync: quorate");
+}
+
 TEST(TimesTest, AVerdictThatAConnectionFindsMayBeOlder) {
   Story story = three_quorate();
   const auto connect = [&](bool quorate, RingId found) {

@@ -263,6 +263,17 @@ class StatusPageTest(PageCase):
         self.wait_for_page(lambda: 'No answer from the exporter.' in self.browser.text(), 'is outdated')
         self.assertLessEqual(self.printed_time().timestamp(), stopped)
 
+    def test_the_banner_of_an_outdated_printout_covers_nothing_further_down(self):
+        def covers(media):
+            exporter = self.start_connected_exporter(1)
+            self.open(exporter, media=media, width=720, height=200)
+            exporter.stop()
+            self.wait_for_page(lambda: 'No answer from the exporter.' in self.browser.text(), 'is outdated')
+            return self.browser.evaluate('''scrollTo(0, document.body.scrollHeight),
+                document.getElementById("old").getBoundingClientRect().bottom
+                    > document.querySelector("main").getBoundingClientRect().top''')
+        self.assertEqual([covers('print'), covers('screen')], [False, True])
+
     def test_it_fits_a_phone(self):
         exporter = self.start_connected_exporter(1)
         for dark in (False, True):
