@@ -3,6 +3,8 @@
 """Two clusters without a label share their name. CorosyncSplitBrain fires only for a split, also if scrapes fail."""
 
 import importlib.util
+import itertools
+import math
 import shutil
 import sys
 import unittest
@@ -20,6 +22,22 @@ THREE, PAIR = (3, 'majority'), (2, 'two_node')
 END = 1260
 
 
+class Unlucky(Scripted):
+    """One scrape of each of these nodes fails: the first one from so many seconds after the first step.
+
+    Unlike after `stop_exporter`, their exporters remember how long a node has been missing."""
+
+    def __init__(self, nodes, seconds, *how):
+        self._nodes, self._seconds = nodes, seconds
+        super().__init__(*how)
+
+    def _play(self):
+        start, interval = min(self.steps) + self._seconds, self.watch.scrape_interval
+        self._losses = {(instance, math.ceil((start - phase) / interval)) for instance, phase in self._phases.items()
+                        if self.instances[instance] in self._nodes}
+        super()._play()
+
+
 class NamesakesTest(unittest.TestCase):
     INTERVAL = 15
     STEPS = 4  # a scrape that fails, one that works, the other node's, and an evaluation
@@ -35,6 +53,9 @@ class NamesakesTest(unittest.TestCase):
         twins = [[Scripted(watch, 2 * number + twin, f'cluster{number}', steps, shape)
                   for twin, (shape, steps) in enumerate(story)] for number, story in enumerate(stories)]
         hidden = [f'"{one.number}-{node}:' for both in twins for one, node in zip(both, no_targets)]
+        return self.pages_of(twins, watch, hidden)
+
+    def pages_of(self, twins, watch, hidden=()):
         groups = self.groups()
         firing = evaluation.firing(groups, [group['name'] for group in groups], watch, {
             name: samples for both in twins for one in both for name, samples in one.series().items()
@@ -73,6 +94,18 @@ class NamesakesTest(unittest.TestCase):
     def test_a_short_split_is_told_although_corosync_then_restarts(self):
         stories = [[(PAIR, [('cut', 2), 20 + self.INTERVAL, ('stop', 2), 2, ('start', 2)]), (PAIR, [])]] * 8
         self.assertEqual([str(one) for one, times in self.pages(stories) if not times], [])
+
+    def test_a_split_outlasts_a_failed_scrape_of_either_part_or_of_both(self):
+        failures = [*itertools.product(([1], [2]), (0, 40, 200)), *itertools.product([[1, 2]], range(0, 240, 26))]
+        for scrape_interval in {self.INTERVAL, 60}:
+            watch = Watch(self.INTERVAL, END, range(0), scrape_interval)
+            twins = [[Unlucky(nodes, seconds, watch, 2 * number, f'cluster{number}', [('cut', 2)], PAIR),
+                      Scripted(watch, 2 * number + 1, f'cluster{number}', [], PAIR)]
+                     for number, (nodes, seconds) in enumerate(failures)]
+            for one, times in self.pages_of(twins, watch):
+                with self.subTest(str(one)):
+                    self.assertTrue(one.lost and times)
+                    self.assertEqual(times, list(range(times[0], END + 1, self.INTERVAL)))
 
 
 class EachMinuteTest(NamesakesTest):

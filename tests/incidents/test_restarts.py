@@ -15,6 +15,7 @@ if not (importlib.util.find_spec('yaml') and shutil.which('promtool')):
 
 import evaluation
 from incident import Scripted, Watch
+from troubles import Troubled
 
 ROOT = Path(__file__).resolve().parents[2]
 WATCH = Watch(15, 1500, range(0), 15)
@@ -63,6 +64,40 @@ class ExporterRestartsTest(StoryCase):
 
     def test_a_running_one_gets_none(self):
         self.assert_silent(self.RESTARTS)
+
+
+class NewLabelTest(unittest.TestCase):
+    """The targets of one cluster get the label `cluster` while Prometheus restarts. Their old series remain for five
+    minutes, and a rule that fails on them ends its alerts in all clusters."""
+
+    # Each target is scraped before the first evaluation. Otherwise that records the old name, and the next one ends it.
+    WATCH = Watch(15, 1500, range(1080, 1111), 15)
+    GROUPS = evaluation.groups_of(ROOT / 'deploy/prometheus', alerts=['Down', 'Hung'])
+    FAULTS = {'CorosyncDown': [('stop', 3)], 'CorosyncHung': [('freeze', 3)]}
+
+    def assert_alerts_go_on(self, label, own_alert=None):
+        """`own_alert` names the fault of that cluster. Each fault also lasts in a cluster whose targets stay."""
+        series, pause = {}, self.WATCH.pause
+        for number, (alert, steps) in enumerate(self.FAULTS.items(), 1):
+            series |= Scripted(self.WATCH, number, alert, steps, kind=Troubled).series()
+        own = Scripted(self.WATCH, 0, 'east', self.FAULTS.get(own_alert, []), kind=Troubled)
+        for name, samples in own.series().items():
+            series[name] = {time: value for time, value in samples.items() if time < pause.start}
+            series[name.replace('{', f'{{cluster="{label}",')] = {
+                time: value for time, value in samples.items() if time >= pause.stop}
+        firing = evaluation.firing(self.GROUPS, [group['name'] for group in self.GROUPS], self.WATCH, series)
+        expected = sorted([(alert, alert) for alert in self.FAULTS] + [(own_alert, label)] * bool(own_alert))
+        for time in filter(lambda time: time >= pause.stop, firing):
+            self.assertEqual(sorted((alert['alertname'], alert['cluster']) for alert in firing[time]), expected, time)
+
+    def test_the_alerts_of_other_clusters_go_on(self):
+        self.assert_alerts_go_on('west')
+
+    def test_its_own_alert_goes_on_with_that_label(self):
+        for label in ('east', 'west'):
+            for alert in self.FAULTS:
+                with self.subTest(alert, label=label):
+                    self.assert_alerts_go_on(label, alert)
 
 
 class FirstAlertTest(StoryCase):
