@@ -63,15 +63,19 @@ in_addr_t ipv4_of(const sockaddr* address) {
 }  // namespace
 
 std::optional<bool> is_this_machine(const std::string& host) {
-  addrinfo hints{};
-  hints.ai_flags = AI_NUMERICHOST;
-  hints.ai_socktype = SOCK_DGRAM;
-  if (addrinfo* parsed = nullptr; getaddrinfo(host.c_str(), nullptr, &hints, &parsed) == 0) {
-    const std::unique_ptr<addrinfo, decltype(&freeaddrinfo)> owner{parsed, freeaddrinfo};
-    return parsed->ai_family == AF_INET ? is_local<sockaddr_in>(*parsed)
-                                        : is_local<sockaddr_in6>(*parsed);
+  // IPv4 first, because the C library then also takes ::ffff:192.0.2.1 for what it stands for.
+  for (const int family : {AF_INET, AF_INET6}) {
+    addrinfo hints{};
+    hints.ai_family = family;
+    hints.ai_flags = AI_NUMERICHOST;
+    hints.ai_socktype = SOCK_DGRAM;
+    if (addrinfo* parsed = nullptr; getaddrinfo(host.c_str(), nullptr, &hints, &parsed) == 0) {
+      const std::unique_ptr<addrinfo, decltype(&freeaddrinfo)> owner{parsed, freeaddrinfo};
+      return family == AF_INET ? is_local<sockaddr_in>(*parsed) : is_local<sockaddr_in6>(*parsed);
+    }
   }
-  if (host.contains('%')) {  // the lookup of a zone needs a descriptor, too
+  // The lookup of a zone needs a descriptor, too.
+  if (host.contains('%') && Descriptor{socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0)}.get() < 0) {
     return std::nullopt;
   }
   utsname machine{};

@@ -12,7 +12,7 @@ namespace corosync_exporter::config {
 
 // True for the machine's host name, for localhost, and for an address of any of its interfaces.
 // A link-local one must be on the interface that its zone names. Empty if no descriptor is left to
-// find that out, or if the zone is unknown.
+// find that out.
 [[nodiscard]] std::optional<bool> is_this_machine(const std::string& host);
 
 // The addresses of this machine that corosync would take for a bindnetaddr. For IPv6, that is only

@@ -145,7 +145,8 @@ class QnetdOnALinkLocalAddressTest(DeviceCase):
     def setUpClass(cls):
         super().setUpClass()
         for node, zone in ((1, 'link0'), (2, 'lo')):
-            subprocess.run(cls.lab.command(node, 'ip', 'address', 'add', 'fe80::1/64', 'dev', zone, 'nodad'), check=True)
+            subprocess.run(cls.lab.command(node, 'ip', 'address', 'add', 'fe80::1/64', 'dev', zone, 'nodad'),
+                           check=True)
 
     def test_that_node_must_not_stop(self):
         self.wait_for_answer(1, 1, False, 'qnetd_stops')

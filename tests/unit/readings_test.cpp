@@ -294,12 +294,15 @@ TEST_P(TransportTest, HasNoLinks) {
 INSTANTIATE_TEST_SUITE_P(WithoutKnet, TransportTest, ::testing::Values("udp", "udpu"));
 
 TEST_F(ReadingsTest, FindsOutWhetherQnetdRunsOnThisMachine) {
-  for (const std::string host : {"localhost", "127.0.1.1", "192.0.2.1"}) {
+  for (const std::string host :
+       {"localhost", "fe80::1%none", "127.0.1.1", "::ffff:127.0.1.1", "192.0.2.1"}) {
     fake_corosync::change([&](Cluster& cluster) {
       cluster.cmap["quorum.device.model"] = "net";
       cluster.cmap["quorum.device.net.host"] = host;
     });
-    EXPECT_EQ(all<ConfigurationRead>(read()).at(0).device->is_this_machine, host != "192.0.2.1");
+    EXPECT_EQ(all<ConfigurationRead>(read()).at(0).device->is_this_machine,
+              host == "localhost" || host.contains("127."))
+        << host;
   }
 }
 
