@@ -53,7 +53,8 @@ struct LoopbackLink {
 [[nodiscard]] bool file_keeps_only_dead_links(const View& view);
 // The first node that an edit of the node list leaves without any address, in words. That node
 // cannot start, but `corosync -t` refuses the file only there, and the node may be off. An entry
-// that corosync has already loaded without an address does not count.
+// that corosync has already loaded without an address does not count, unless a rejected reload
+// hides that.
 [[nodiscard]] std::optional<std::string> node_left_without_address(const View& view);
 
 }  // namespace corosync_exporter::model

@@ -99,10 +99,11 @@ class EditsTest(lone_corosync.LoneCase):
                     self.assertEqual(FOR_THE_DEVICE in said, needs_more, said)
                     self.assertEqual(said.endswith('"Devices" in the runbook.'), needs_more, said)
 
-            said = self.assert_verdict(conf(2, device=device(algorithm='lms'), totem={'token': 2000}), APPLY)
+            lms = device(algorithm='lms')
+            said = self.assert_verdict(conf(2, device=lms, totem={'token': 2000}), APPLY)
             self.assertIn('Then reload once more', said)
             self.assertIn(FOR_THE_DEVICE, said)
-            said = self.assert_verdict(conf(2, device=device(algorithm='lms'), totem={'crypto_cipher': 'aes128'}), APPLY)
+            said = self.assert_verdict(conf(2, device=lms, totem={'crypto_cipher': 'aes128'}), APPLY)
             self.assertRegex(said, 'Do not reload, .*restart the whole cluster')
             self.assertNotIn('cfgtool', said)
 

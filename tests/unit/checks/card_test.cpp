@@ -39,6 +39,7 @@ TEST(ConfigurationCardTest, SaysThatNothingWasFoundOnlyIfTheChecksWereMade) {
   rejected.running = RunningConfiguration{};
   const std::string card = card_of(Configured{}.story().read(rejected));
   EXPECT_THAT(card, HasSubstr("until a reload succeeds"));
+  EXPECT_THAT(card, HasSubstr("<a href='runbook#corosyncreloadfailed'>"));
   EXPECT_THAT(card, Not(HasSubstr("have found nothing")));
 }
 

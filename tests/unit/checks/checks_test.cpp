@@ -526,7 +526,7 @@ TEST(ChecksTest, NothingAdvisesAReloadOfTheEncryption) {
   EXPECT_THAT(sentences({"node_listed_twice", three().on_disk(also_twice)}), restarts);
 }
 
-TEST(ChecksTest, OnlyANodeThatSharesNoQuorumRestartsAloneForANewEncryption) {
+TEST(ChecksTest, NoNodeThatHoldsTheOnlyQuorumRestartsAloneForANewEncryption) {
   const auto advice = [](Configured cluster, const Remainder& left, const std::string& key) {
     const Story story =
         cluster.crypto(plain()).left_with(left).on_disk({.changes = {{.key = key}}}).story();
@@ -537,13 +537,16 @@ TEST(ChecksTest, OnlyANodeThatSharesNoQuorumRestartsAloneForANewEncryption) {
     }
     return all;
   };
-  const auto alone = ::testing::ContainsRegex("corosync -t passes here, restart corosync only on");
+  const auto alone = ::testing::ContainsRegex(
+      "missing nodes have quorum.*corosync -t passes here, restart corosync only on");
   const std::string cipher = "totem.crypto_cipher";
   const Remainder cut_off{.members = ids({1}), .expected = 3, .required = 2, .quorate = false};
   EXPECT_THAT(advice(three(), cut_off, cipher), alone);
   EXPECT_THAT(advice(four(), {ids({1, 2}), 4, 3, false, false, false}, cipher), alone);
   EXPECT_THAT(advice(two().with(two_node), {ids({1}), 2, 1}, cipher), alone);
   EXPECT_THAT(advice(three(), {ids({1, 2}), 3, 2}, cipher), Not(alone));
+  EXPECT_THAT(advice(two().with_device("ffsplit", 1), {ids({1}), 3, 2, true}, cipher), Not(alone));
+  EXPECT_THAT(advice(two().with(tie_breaker), {ids({1}), 2, 2}, cipher), Not(alone));
   EXPECT_THAT(advice(three(), cut_off, "totem.token"), Not(alone));
 }
 
