@@ -132,7 +132,7 @@ class ThreeNodes(CardsCase):
         conf = self.lab.conf()
         self.cards_for(conf.replace('10.77.1.2', '10.77.1.22'))
         self.addCleanup(self.lab.reload, conf)
-        self.assertIsNone(self.lab.run(1, 'corosync-cfgtool', '-R'))
+        self.lab.run(1, 'corosync-cfgtool', '-R')  # in 3.1.9, it exits with 0 all the same
         for exporter in self.exporters.values():
             wait_until(lambda asked=exporter: configuration_card.card(asked).get('complete') is False,
                        case.READ_SECONDS, 'it has noticed the rejection')
