@@ -104,7 +104,7 @@ class EditsTest(lone_corosync.LoneCase):
             self.assertIn('Then reload once more', said)
             self.assertIn(FOR_THE_DEVICE, said)
             said = self.assert_verdict(conf(2, device=lms, totem={'crypto_cipher': 'aes128'}), APPLY)
-            self.assertRegex(said, 'Do not reload, .*restart the whole cluster')
+            self.assertRegex(said, 'Do not reload a new encryption.*restart the whole cluster')
             self.assertNotIn('cfgtool', said)
 
     def test_ffsplit_without_its_one_vote_is_held_back(self):

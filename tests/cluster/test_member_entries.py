@@ -154,7 +154,7 @@ class ThreeNodes(CardsCase):
         for node, other in ((2, '3'), (3, '2')):
             self.exporters[node].wait_for('corosync_link_connected', 0, node_id=other, link='0')
         first, *others = self.cards_for(self.without_link(1))
-        self.assertRegex(first['restart_changes'], f"no member's card advises against a reload.*{RELOADS}")
+        self.assertRegex(first['restart_changes'], f"member's card advises against this reload.*{RELOADS}")
         for card in others:
             self.assertIn('First correct the link that is down', card['restart_changes'])
 

@@ -512,7 +512,8 @@ TEST(ChecksTest, AnEditOfANameAnIdOrAFirstAddressSaysWhatPacemakerNeeds) {
 
 TEST(ChecksTest, NothingAdvisesAReloadOfTheEncryption) {
   const auto restarts =
-      AllOf(::testing::ContainsRegex("Do not reload, .*corosync -t.*restart the whole cluster"),
+      AllOf(::testing::ContainsRegex(
+                "Do not reload a new encryption.*corosync -t.*restart the whole cluster"),
             Not(::testing::ContainsRegex("cfgtool|and reload|only on this node")));
   EXPECT_THAT(sentences({"not_encrypted", three().crypto(plain())}), restarts);
   EXPECT_THAT(sentences({"not_encrypted", three().crypto(plain("sha256"))}), restarts);
@@ -551,7 +552,8 @@ TEST(ChecksTest, NoNodeThatHoldsTheOnlyQuorumRestartsAloneForANewEncryption) {
 }
 
 TEST(ChecksTest, EachMembersCardIsReadBeforeAReloadOfTheNodeList) {
-  const auto asks = ::testing::ContainsRegex("no member's card advises against a reload.*cfgtool");
+  const auto asks =
+      ::testing::ContainsRegex("no member's card advises against this reload.*cfgtool");
   for (const char* const key : {"nodelist.node", "nodelist.node.ring1_addr"}) {
     EXPECT_THAT(advice_on_changing(key), asks);
   }
@@ -567,6 +569,24 @@ TEST(ChecksTest, AFileThatLeavesFfsplitWithoutItsOneVoteIsHeldBack) {
   EXPECT_THAT(advice_to_apply(lms, two().with_device("ffsplit", 2)), held_back);
   EXPECT_THAT(advice_to_apply(lms, two().with_device("ffsplit", 1)), Not(held_back));
   EXPECT_THAT(advice_to_apply(without_vote, without_vote, "totem.token"), Not(held_back));
+}
+
+TEST(ChecksTest, AfterARejectionOnlyANewFlawOfFfsplitIsHeldBack) {
+  const auto is_held_back = [](const std::string& key) {
+    Configured cluster = two().with_device("ffsplit", {});
+    cluster.on_disk({.changes = {{.key = key}},
+                     .is_parsed = true,
+                     .quorum = cluster.quorum,
+                     .device = cluster.device});
+    ConfigurationRead rejected = cluster.reading();
+    rejected.running = RunningConfiguration{};
+    return review(cluster.story().read(rejected))
+        .value()
+        .findings.at(0)
+        .advice.contains("Do not apply");
+  };
+  EXPECT_TRUE(is_held_back("quorum.device.net.algorithm"));
+  EXPECT_FALSE(is_held_back("totem.token"));
 }
 
 TEST(ChecksTest, EachRemedyOfTheManualLinksToTheConditionsOfAChange) {
