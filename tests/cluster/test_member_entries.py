@@ -19,6 +19,7 @@ PLAIN = CLEAR_TEXT if HAS_CLEAR_TEXT else {}  # so that not_encrypted has steps,
 RELOADS = 'cfgtool -R'  # the edited file; an undo has other words
 RELOAD_STEPS = 'corosync -t, as root on every member.*cfgtool -R'
 CANNOT_JUDGE = 'this card cannot tell whether a reload or a restart is safe'
+MAY_FORCE = 'This node has no quorum.*"Starts".*"Forcing".*or apply it'
 SLIPS = (('ring0_addr: 10.77.0.2', 'ring0_adr: 10.77.0.2'), ('nodeid: 2', 'nodeid: 3'),
          ('10.77.0.2', '10.77.0.22'), ('node {', 'nod {'))
 
@@ -146,6 +147,38 @@ class ThreeNodes(CardsCase):
         self.lab.reload(conf)
         wait_until(lambda: CANNOT_JUDGE not in self.exporters[1].get('/').body, case.READ_SECONDS, 'it judges again')
         self.assertRegex(self.cards_for(conf)[0]['restart_changes'], RELOAD_STEPS)
+
+    def test_only_a_node_without_quorum_is_warned_of_a_file_that_deletes_the_others(self):
+        def assert_only_node_1_is_warned():
+            cut_off, *others = self.cards_for(alone)
+            self.assertRegex(cut_off['restart_changes'], MAY_FORCE)
+            self.assertNotIn('Forcing', str(others + self.cards_for(conf.replace(entry_of(1, conf), ''))[1:]))
+            self.assertNotIn('Forcing', str(self.cards_for(conf)))
+            (self.lab.etc(1) / 'corosync.conf').write_text(conf)
+            wait_until(lambda: 'restart_changes' not in findings(self.exporters[1]), case.READ_SECONDS,
+                       'it has read the unedited file')
+            self.assertNotIn('Forcing', str(configuration_card.card(self.exporters[1])))
+
+        conf = self.lab.conf()
+        alone = conf.replace(entry_of(2, conf), '').replace(entry_of(3, conf), '')
+        self.assertNotIn('Forcing', str(self.cards_for(alone)))
+        self.addCleanup(self.lab.restart, conf)
+        self.lab.cut(1)
+        self.addCleanup(self.lab.heal, 1)
+        self.exporters[1].wait_for('corosync_quorate', 0)
+        self.exporters[2].wait_for('corosync_members', 2)
+        assert_only_node_1_is_warned()
+
+        self.cards_for(alone.replace('10.77.1.1', '10.77.1.11'))
+        self.lab.run(1, 'corosync-cfgtool', '-R')
+        wait_until(lambda: configuration_card.card(self.exporters[1]).get('complete') is False,
+                   case.READ_SECONDS, 'it has noticed the rejection')
+        assert_only_node_1_is_warned()
+
+        self.cards_for(alone)
+        self.lab.run(1, 'corosync-cfgtool', '-R')
+        self.assert_quorate([1], True)
+        self.assert_quorate([2, 3], True)
 
     def test_a_link_that_only_two_other_nodes_need_shows_on_their_cards(self):
         rule = ('INPUT', '-s', '10.77.0.3', '-j', 'DROP')

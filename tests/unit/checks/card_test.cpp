@@ -46,9 +46,14 @@ TEST(ConfigurationCardTest, SaysThatNothingWasFoundOnlyIfTheChecksWereMade) {
 TEST(ConfigurationCardTest, AdviceLinksToTheSectionOfTheRunbookThatItNames) {
   const std::string card =
       card_of(Configured{}.nodes({1, 1}).on_disk({.changes = {{.needs_restart = true}}}).story()) +
-      card_of(Configured{}.listing({{.links = {{0, "127.0.0.1"}}}, {}}).story());
+      card_of(Configured{}.listing({{.links = {{0, "127.0.0.1"}}}, {}}).story()) +
+      card_of(Configured{}
+                  .left_with({.members = ids({1}), .expected = 3, .required = 2, .quorate = false})
+                  .on_disk({.changes = {{.key = "nodelist.node.nodeid"}}})
+                  .story());
   const std::string runbook = runbook_page({}, {.nonce = "0", .version = "1"});
-  for (const std::string anchor : {"devices", "changes", "pacemaker", "restarts"}) {
+  for (const std::string anchor :
+       {"devices", "changes", "forcing", "pacemaker", "restarts", "starts"}) {
     EXPECT_THAT(card, HasSubstr("<a href='runbook#" + anchor + "'>"));
     EXPECT_NE(runbook.find("<h2 id=\"" + anchor + "\">"), std::string::npos) << anchor;
   }

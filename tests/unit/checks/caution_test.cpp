@@ -204,5 +204,16 @@ TEST(CautionTest, WithoutQuorumThereIsNoneToEnd) {
             "");
 }
 
+// rejection_test.cpp has edits of the node list.
+TEST(CautionTest, WithoutQuorumAnEditOfTheQuorumSectionMayForceOne) {
+  const Remainder cut_off{.members = ids({1}), .expected = 3, .required = 2, .quorate = false};
+  for (const char* const key :
+       {"quorum.expected_votes", "quorum.votes", "quorum.two_node", "quorum.device.votes"}) {
+    Configured cluster = of(3).on_disk({.changes = {{.key = key}}});
+    EXPECT_THAT(advice(cluster.left_with(cut_off)), StartsWith("This node has no quorum.")) << key;
+    EXPECT_THAT(advice(cluster.left_with(two_of_three)), Not(HasSubstr("Forcing"))) << key;
+  }
+}
+
 }  // namespace
 }  // namespace corosync_exporter::checks::cautions

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Seeded edits of seeded clusters on the fake, before and after corosync has rejected a reload.
+// Edits of corosync.conf on the fake, before and after corosync has rejected a reload.
 // tests/cluster/test_member_entries.py has a real rejection.
 #include <gmock/gmock.h>
 
@@ -13,6 +13,7 @@
 #include <random>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "checks/review.h"
@@ -33,6 +34,7 @@ using ::testing::StartsWith;
 struct Shape {
   std::uint32_t nodes = 0;
   std::uint32_t members = 0;  // the first nodes; if they are too few, their quorum was forced
+  bool is_cut_off = false;    // or else they have none
   std::uint32_t links = 0;
   bool has_dead_link = false;  // link 0, to all nodes
 };
@@ -111,10 +113,11 @@ void reject(fake_corosync::Cluster& cluster, const Keys& file) {
 }
 
 fake_corosync::Cluster cluster_of(const Shape& shape) {
-  fake_corosync::Cluster cluster{.local_node = 1, .ring = {.nodeid = 1, .seq = 8}, .quorate = true};
+  fake_corosync::Cluster cluster{
+      .local_node = 1, .ring = {.nodeid = 1, .seq = 8}, .quorate = !shape.is_cut_off};
   const bool is_pair = shape.nodes == 2;
   const std::uint32_t expected =
-      is_pair || 2 * shape.members > shape.nodes ? shape.nodes : shape.members;
+      is_pair || shape.is_cut_off || 2 * shape.members > shape.nodes ? shape.nodes : shape.members;
   for (std::uint32_t node = 1; node <= shape.nodes; ++node) {
     const bool is_member = node <= shape.members;
     if (is_member) {
@@ -150,7 +153,7 @@ class Exporter {
     for (std::uint32_t node = 1; node <= shape.members; ++node) {
       request_.voters.push_back(id(node));
     }
-    form(story_.connect(), ring(1, 8), true, request_.voters);
+    form(story_.connect(), ring(1, 8), !shape.is_cut_off, request_.voters);
   }
 
   Review review_with(const Keys& keys) {
@@ -256,6 +259,56 @@ TEST_F(RejectionTest, NoEditGetsAReloadUntilOneHasSucceeded) {
   }
   for (const Reload kind : {Reload::withheld, Reload::cautioned, Reload::plain}) {
     EXPECT_GE(counts[kind], 3) << "too few edits of the kind " << static_cast<int>(kind);
+  }
+}
+
+// Expects the caution before all that could be taken for a step, or nowhere.
+void expect_caution_about_forcing(const Review& review, bool is_due) {
+  if (!is_due) {
+    EXPECT_THAT(review.caution + advice_in(review), Not(ContainsRegex("no quorum\\.|Forcing")));
+    return;
+  }
+  const auto finding = std::ranges::find(review.findings, "restart_changes", &Finding::check);
+  ASSERT_NE(finding, review.findings.end());
+  const std::string after_rejection = review.is_complete ? "" : review.caution + " ";
+  EXPECT_THAT(finding->advice, AllOf(StartsWith(after_rejection + "This node has no quorum."),
+                                     ContainsRegex("\"Starts\".*\"Forcing\".*or apply it")));
+}
+
+TEST_F(RejectionTest, OnlyANodeWithoutQuorumIsWarnedOfAFileThatCanForceOne) {
+  const Shape cut_off{.nodes = 3, .members = 1, .is_cut_off = true, .links = 1};
+  const Keys unedited = file_of(cut_off);
+  const auto with = [&](const std::string& key, const std::string& value) {
+    Keys file = unedited;
+    file[key] = value;
+    return file;
+  };
+  Keys alone = unedited;
+  erase_keys_with(alone, key_of(2, ""));
+  erase_keys_with(alone, key_of(3, ""));
+  const std::vector<std::pair<Keys, bool>> files{{alone, true},
+                                                 {with(key_of(1, "quorum_votes"), "3"), true},
+                                                 {with("totem.token", "5000"), false},
+                                                 {unedited, false}};
+  for (const Shape& shape :
+       {cut_off, Shape{.nodes = 3, .members = 1, .links = 1},
+        Shape{.nodes = 3, .members = 2, .links = 1}, Shape{.nodes = 3, .members = 3, .links = 1}}) {
+    // The rejection of the second file has deleted the other nodes from cmap.
+    for (const Keys& rejected : {unedited, alone}) {
+      fake_corosync::reset(cluster_of(shape));
+      Exporter exporter{shape};
+      for (const bool is_rejected : {false, true}) {
+        int number = 0;
+        for (const auto& [file, can_force] : files) {
+          SCOPED_TRACE(std::format("file {}, {} members, cut off: {}, rejected: {}", ++number,
+                                   shape.members, shape.is_cut_off, is_rejected));
+          const Review review = exporter.review_with(file);
+          EXPECT_EQ(review.is_complete, !is_rejected);
+          expect_caution_about_forcing(review, can_force && shape.is_cut_off);
+        }
+        fake_corosync::change([&](auto& cluster) { reject(cluster, rejected); });
+      }
+    }
   }
 }
 
