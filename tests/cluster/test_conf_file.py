@@ -43,6 +43,8 @@ def variants(conf):
         **{f'ring{link}_addr': corosync_conf(2, 2).replace('ring1_', f'ring{link}_') for link in (7, 8, 10)},
         **{f'linknumber {link} {rest}': in_totem(f'interface {{\n{rest}\nlinknumber: {link}\n}}')
            for link in (8, 10) for rest in ('', 'knet_link_priority: 5')}}
+    forgotten_links = {f'a node without link 1 of {links}': corosync_conf(2, links).replace('ring1_addr: 10.77.1.2', '')
+                       for links in (2, 3)}
     nodelist = re.search(r'(?s)nodelist \{.*?\n\}\n', conf)[0]
     return {
         'CRLF': conf.replace('\n', '\r\n'),
@@ -109,7 +111,7 @@ def variants(conf):
         .replace('10.77.0.2', '127.0.0.1'),
         'an id that another address makes': udpu.replace('nodeid: 1\n', 'nodeid: 172818434\n')
         .replace('nodeid: 2\n', ''),
-        **({} if IS_COROSYNC_2 else high_links),
+        **({} if IS_COROSYNC_2 else high_links | forgotten_links),
         'a comment after an address': changed('10.77.0.2', '10.77.0.2 # rack 2'),
         'a second link without rrp_mode': corosync_conf(2, 2, totem={'rrp_mode': None}),
         **{f'compression {model}': in_totem(f'knet_compression_model: {model}') for model in ('none', 'zlib')},

@@ -3,7 +3,10 @@
 
 #include <gmock/gmock.h>
 
+#include <cstddef>
+#include <format>
 #include <string>
+#include <vector>
 
 #include "config/key_values.h"
 
@@ -285,6 +288,49 @@ TEST_F(NextStartTest, AnEmptyEntryTakesAPositionButIsNoNode) {
   EXPECT_EQ(next.error, std::nullopt);
   EXPECT_EQ(changes_of(next), "");
   EXPECT_EQ(next.quorum.value().node_votes.size(), 2U);
+}
+
+// For each link, a bit for each of three nodes that has an address on it.
+File file_with_links(const std::vector<unsigned>& links) {
+  File file;
+  std::string text = "totem {\nversion: 2\n}\nnodelist {\n";
+  for (unsigned node = 1; node <= 3; ++node) {
+    text += std::format("node {{\nnodeid: {0}\nname: node{0}\n", node);
+    for (std::size_t link = 0; link < links.size(); ++link) {
+      const std::string address = std::format("10.0.{}.{}", link, node);
+      file.hosts[address] = {address};
+      if ((links[link] >> (node - 1) & 1U) != 0) {
+        text += std::format("ring{}_addr: {}\n", link, address);
+      }
+    }
+    text += "}\n";
+  }
+  file.parsed = parse(text + "}\n", Dialect::v3);
+  return file;
+}
+
+TEST_F(NextStartTest, OnlyALinkThatANodeLacksIsBlamed) {
+  constexpr unsigned all = 0b111;
+  const auto error = [&](const std::vector<unsigned>& links) {
+    return next_start_of(file_with_links(links), &state, nodes).error.value_or({}).reason;
+  };
+  const auto blames = [](const std::string& links) {
+    return ::testing::MatchesRegex("nodelist.node.[0-2].ring[" + links +
+                                   "]_addr is of a link that another node lacks");
+  };
+  EXPECT_EQ(error({all, all}), "");
+  EXPECT_EQ(error({all, all, all}), "");
+  for (unsigned some = 1; some < all; ++some) {
+    SCOPED_TRACE(some);
+    EXPECT_THAT(error({all, some}), blames("1"));
+    EXPECT_THAT(error({some, all}), blames("0"));
+    EXPECT_THAT(error({all, all, some}), blames("2"));
+    EXPECT_THAT(error({all, some, all}), blames("1"));
+    EXPECT_THAT(error({some, all, all}), blames("0"));
+    for (unsigned others = 1; others < all; ++others) {
+      EXPECT_THAT(error({all, some, others}), blames("12")) << others;
+    }
+  }
 }
 
 TEST_F(NextStartTest, ANameWithABlankIsWholeOnlyIfItIsInForce) {

@@ -64,6 +64,15 @@ TEST(ParserTest, AnOpenSectionIsReportedWhereItBegins) {
   EXPECT_EQ(refused_at("quorum {\n}\ntotem {\nversion: 2\n"), 3U);
 }
 
+TEST(ParserTest, AnEntryWithoutItsBraceTakesThatOfTheNodeList) {
+  for (const char* const entries :
+       {"node {\nnodeid: 1\nnode {\nnodeid: 2\n}\n", "node {\nnodeid: 1\n}\nnode {\nnodeid: 2\n"}) {
+    EXPECT_EQ(parse("totem {\n}\nnodelist {\n" + std::string{entries} + "}\n", Dialect::v3).error,
+              (model::FileError{.line = 3,
+                                .reason = "this section, or one inside it, has no closing brace"}));
+  }
+}
+
 TEST(ParserTest, EndsAtTheFirstNodeThatCorosyncHasNoRoomFor) {
   const auto list = [](int nodes) {
     std::string text = "nodelist {\nnode {\n}\n";
