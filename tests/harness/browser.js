@@ -43,6 +43,12 @@ const requests = {
     await page.locator(selector).first().click({timeout: 15000});
     await page.waitForURL((url) => url.href !== before, {timeout: 10000});
   },
+  // As a person does it: the pointer stays there, and nothing scrolls first.
+  async click({selector}) {
+    const {x, y, height} = await page.locator(selector).first().boundingBox({timeout: 15000});
+    await page.mouse.click(x + height, y + height / 2);
+  },
+  press: ({key}) => page.keyboard.press(key),
   title: () => page.title(),
   text: ({selector}) => page.locator(selector).first().innerText({timeout: 15000}),
   count: ({selector}) => page.locator(selector).count(),

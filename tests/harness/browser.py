@@ -47,6 +47,13 @@ class Browser:
         """Clicks a link, and waits for the page that it leads to."""
         self._ask('follow', selector=selector)
 
+    def click(self, selector):
+        """The element must be in view."""
+        self._ask('click', selector=selector)
+
+    def press(self, key):
+        self._ask('press', key=key)
+
     def title(self):
         return self._ask('title')
 
