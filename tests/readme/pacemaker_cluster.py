@@ -12,6 +12,7 @@ import signal
 import socketserver
 import subprocess
 import threading
+import time
 
 import bootstrap
 import machine
@@ -61,6 +62,7 @@ class Cluster:
         self.harm = set()
         self.without_power = set()  # their fence devices do not answer
         self.back_after_a_reboot = set()  # their fence devices switch them on, and their cluster starts at boot
+        self.fencing_seconds = 0  # from a request to the end of the node, even if the sender has ended meanwhile
         self._root, self._directory = root, directory
         self._boots = []
         self._qnetds = []
@@ -69,7 +71,7 @@ class Cluster:
         self._on_switch('link add net up address 02:00:00:00:00:01 type bridge')  # not that of a node's port
         self._on_switch(f'address add {POWER_ADDRESS}/24 dev net')
         with namespaces.network_of(self._switch.holder(1)):
-            self._power = socketserver.TCPServer((POWER_ADDRESS, POWER_PORT), self._answer_the_agent)
+            self._power = socketserver.ThreadingTCPServer((POWER_ADDRESS, POWER_PORT), self._answer_the_agent)
         threading.Thread(target=self._power.serve_forever, daemon=True).start()
         self._is_down = threading.Event()
         threading.Thread(target=self._watch_the_service, daemon=True).start()
@@ -180,6 +182,7 @@ class Cluster:
         if name in self.running():
             self.harm.add(f'{name} was fenced while it ran the service')
         if name not in self.without_power:
+            time.sleep(self.fencing_seconds)
             self.power_off(name)
             if action == 'reboot' and name in self.back_after_a_reboot:
                 self._boots.append(threading.Thread(target=self._boot, args=[name]))
