@@ -29,7 +29,7 @@ class ScrollingTest(PageCase):
 
     def add_event(self):
         def reloads():
-            return self.exporter.get('/').body.count('reloaded')
+            return self.exporter.get('/').body.count('reloaded its configuration')
         before = reloads()
         self.lab.reload(self.lab.conf())
         wait_until(lambda: reloads() > before, case.READ_SECONDS, 'the reload is an event')
