@@ -324,8 +324,9 @@ Shared<NextStart> Readings::with_located_device(Shared<NextStart> next) {
   if (!next->device || next->changes.empty()) {
     return next;
   }
-  const bool is_new =
-      std::ranges::contains(next->changes, "quorum.device.net.host", &SettingChange::key);
+  const bool is_new = std::ranges::any_of(next->changes, [](const SettingChange& change) {
+    return change.key == "quorum.device.net.host" || change.key == "quorum.device.model";
+  });
   NextStart located = *next;
   (is_new ? next_device_ : device_).locate(*located.device, current_moment().steady);
   if (is_new && located.device->is_lookup_pending) {

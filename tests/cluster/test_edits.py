@@ -89,6 +89,16 @@ class EditsTest(lone_corosync.LoneCase):
                 self.assertIn(f'cannot vote with its settings, because its {min(net)} ', said)
             self.assert_verdict(conf(2, device=device(host='fd00::100', algorithm='2nodelms')), APPLY)
 
+    def test_a_device_that_goes_or_comes_is_one_change(self):
+        lms, pair = conf(2, device=device(algorithm='lms', tls='off')), conf(2, quorum=PAIR)
+        for loaded, edited, changes in (
+                (lms, pair, 'quorum.device.model from "net" to unset, quorum.two_node from "0" to "1"'),
+                (pair, lms, 'quorum.device.model from unset to "net", quorum.two_node from "1" to "0"')):
+            with self.running(loaded):
+                said = self.assert_verdict(edited, APPLY)
+                self.assertIn(f'would change {changes}, totem.downcheck ', said)
+                self.assertIn('add or remove a device only in a downtime', said)
+
     def test_the_settings_of_the_device_need_more_than_a_reload(self):
         with self.running(conf(2, device=device())):
             for edited, needs_more in ((device(host='10.77.0.101'), True), (device(algorithm='lms'), True),
@@ -164,15 +174,16 @@ class EditsTest(lone_corosync.LoneCase):
                               client)
             return findings(self.exporter).get('restart_changes')
 
-        with self.running(conf(2, device=device()), run_as=(
-                'unshare', '--mount', '--propagation', 'unchanged',
-                'sh', '-c', f'mount --bind {resolver} /etc/resolv.conf && exec "$@"', '-')):
-            self.write(conf(2, device=device(host='arbiter.example')))
-            wait_until(lambda: card(self.exporter).get('not_compared') == 'a name server has not answered yet',
-                       case.READ_SECONDS, 'it waits for the name')
-            self.assertNotIn('restart_changes', findings(self.exporter))
-            said = wait_until(answer_with_the_second_node, case.READ_SECONDS, 'the name has resolved')
-            self.assertRegex(said, f'fails the check qnetd_on_a_node.*{HELD_BACK}')
+        for loaded in (device(), None):
+            with self.subTest(loaded), self.running(conf(2, device=loaded), run_as=(
+                    'unshare', '--mount', '--propagation', 'unchanged',
+                    'sh', '-c', f'mount --bind {resolver} /etc/resolv.conf && exec "$@"', '-')):
+                self.write(conf(2, device=device(host='arbiter.example')))
+                wait_until(lambda: card(self.exporter).get('not_compared') == 'a name server has not answered yet',
+                           case.READ_SECONDS, 'it waits for the name')
+                self.assertNotIn('restart_changes', findings(self.exporter))
+                said = wait_until(answer_with_the_second_node, case.READ_SECONDS, 'the name has resolved')
+                self.assertRegex(said, f'fails the check qnetd_on_a_node.*{HELD_BACK}')
 
 
 if __name__ == '__main__':
