@@ -126,6 +126,16 @@ class QdeviceTest(case.ClusterCase):
         self.assertEqual(page.value('corosync_qdevice_casting_vote', node_id='1'), 0)
         self.assertEqual(page.value('corosync_quorum_losses_total'), 1)
 
+    def test_a_node_that_starts_while_it_is_cut_off_points_to_the_other_one(self):
+        self.lab.stop(2)
+        self.lab.cut(2)
+        self.lab.start(2)
+        exporter = self.start_exporter(2, OFTEN)
+        exporter.wait_for('corosync_votequorum_expected_votes', 2, case.READ_SECONDS)
+        wait_until(lambda: 'It may have quorum: look at its page' in exporter.get('/').body, case.READ_SECONDS,
+                   'the page points to node 1')
+        self.assertTrue(self.lab.status(1).quorate)
+
     def test_a_stopped_device_is_missing_until_it_is_removed_from_the_configuration(self):
         exporter = self.start_connected_exporter(1, OFTEN)
         self.assertEqual(warnings(exporter), [])

@@ -342,6 +342,42 @@ TEST(StatusPageTest, SaysIfTheMissingNodesMayHaveQuorum) {
   EXPECT_FALSE(says(false, ids({1, 2}), half, "It may have quorum"));
 }
 
+// The first `here` nodes have no quorum, and miss the others.
+bool points_to_the_missing(Configured cluster, std::uint32_t here, std::uint32_t expected,
+                           bool has_device_vote = false) {
+  Remainder left{.expected = expected,
+                 .required = expected / 2 + 1,
+                 .has_device_vote = has_device_vote,
+                 .quorate = false};
+  for (std::uint32_t node = 1; node <= here; ++node) {
+    left.members.push_back(id(node));
+  }
+  return page(cluster.left_with(std::move(left)).story()).contains("may have quorum: look at");
+}
+
+// After a start, votequorum adds the votes of the device only to those of the nodes that it sees.
+TEST(StatusPageTest, TheMissingNodesMayHaveTheDeviceEvenIfThisNodeHasNeverSeenThem) {
+  for (std::uint32_t nodes = 2; nodes <= 9; ++nodes) {
+    for (std::uint32_t here = 1; here < nodes; ++here) {
+      SCOPED_TRACE(testing::Message{} << here << " of " << nodes);
+      const Configured plain = Configured{}.nodes(std::vector<std::uint32_t>(nodes, 1));
+      const Configured ffsplit = Configured{plain}.with_device("ffsplit", 1);
+      const Configured lms = Configured{plain}.with_device("lms", nodes - 1);
+      EXPECT_EQ(points_to_the_missing(plain, here, nodes), 2 * here < nodes);
+      for (const std::uint32_t expected : {nodes, nodes + 1}) {
+        EXPECT_EQ(points_to_the_missing(ffsplit, here, expected), 2 * here <= nodes) << expected;
+        if (2 * here >= nodes) {
+          EXPECT_FALSE(points_to_the_missing(ffsplit, here, expected, true)) << expected;
+        }
+      }
+      for (const std::uint32_t expected : {here + nodes - 1, 2 * nodes - 1}) {
+        EXPECT_TRUE(points_to_the_missing(lms, here, expected)) << expected;
+        EXPECT_FALSE(points_to_the_missing(lms, here, expected, true)) << expected;
+      }
+    }
+  }
+}
+
 TEST(StatusPageTest, TheJsonOf64NodesWithEightFlappingLinksIsNoLargerThan256KiB) {
   const auto size = [](std::optional<std::uint32_t> changes_a_poll) {
     const Story story = flapping_links(changes_a_poll);
