@@ -13,6 +13,7 @@ from waiting import wait_until
 
 FOLD = '.timeline summary'
 WIDTHS = (1280, 900, 390)  # two columns, one, and a phone
+MOST_STEPS = 40  # more than the events above the fold, and than the links before it
 
 
 class ScrollingTest(PageCase):
@@ -22,10 +23,16 @@ class ScrollingTest(PageCase):
     def setUp(self):
         super().setUp()
         self.exporter = self.start_connected_exporter(1, '--corosync.poll-interval=100ms')
-        while 'earlier</summary>' not in self.exporter.get('/').body:
-            self.add_event()
+        self.repeat(self.add_event, lambda: 'earlier</summary>' in self.exporter.get('/').body, 'the page has a fold')
         for _ in range(4):
             self.add_event()
+
+    def repeat(self, step, is_done, what):
+        for _ in range(MOST_STEPS):
+            if is_done():
+                return
+            step()
+        self.fail(f'not true after {MOST_STEPS} steps: {what}')
 
     def add_event(self):
         def reloads():
@@ -54,8 +61,8 @@ class ScrollingTest(PageCase):
         if by == 'click':
             self.browser.click(FOLD)
         else:
-            while not self.browser.count(f'{FOLD}:focus'):
-                self.browser.press('Tab')
+            self.repeat(lambda: self.browser.press('Tab'), lambda: self.browser.count(f'{FOLD}:focus'),
+                        'the fold has the focus')
             self.scroll(FOLD, 40)
             self.browser.press(by)
         self.assertEqual(self.browser.count('.timeline details[open]'), 1)
