@@ -48,15 +48,16 @@ def system(suite):
                           '--customize-hook=chroot "$1" systemctl disable corosync corosync-qdevice pacemaker')
 
 
-def conf(nodes, device=None):
+def conf(nodes, device=None, names=()):
     """With corosync's own token timeout."""
     return corosync_conf(nodes, totem={'token': None}, quorum={'two_node': 1} if nodes == 2 and not device else {},
-                         device=device)
+                         device=device, names=dict(enumerate(names, 1)))
 
 
 class Cluster:
-    def __init__(self, root, directory, nodes):
-        self.names = [f'node{number}' for number in range(1, nodes + 1)]
+    def __init__(self, root, directory, nodes, names=()):
+        """Each of the names must end in the number of its node."""
+        self.names = list(names) or [f'node{number}' for number in range(1, nodes + 1)]
         self.machines = {}  # those that are on
         self.fenced = []  # each node that Pacemaker has asked the power switch to end
         self.harm = set()
@@ -81,7 +82,7 @@ class Cluster:
         key = os.urandom(128)
         for name in self.names:
             host = self.power_on(name)
-            host.path(CONF).write_text(conf(len(self.names), device))
+            host.path(CONF).write_text(conf(len(self.names), device, self.names))
             host.path('/etc/corosync/authkey').write_bytes(key)
         for host in self.machines.values():
             host.run('systemctl', 'start', 'corosync', *(['corosync-qdevice'] if device else []), 'pacemaker')
