@@ -325,7 +325,8 @@ Shared<NextStart> Readings::with_located_device(Shared<NextStart> next) {
     return next;
   }
   const bool is_new = std::ranges::any_of(next->changes, [](const SettingChange& change) {
-    return change.key == "quorum.device.net.host" || change.key == "quorum.device.model";
+    return change.key == "quorum.device.net.host" ||
+           (change.key == "quorum.device.model" && change.in_force.value_or("").empty());
   });
   NextStart located = *next;
   (is_new ? next_device_ : device_).locate(*located.device, current_moment().steady);

@@ -165,25 +165,31 @@ class EditsTest(lone_corosync.LoneCase):
         resolver = self.work / 'resolv.conf'
         resolver.write_text('nameserver 127.0.0.1\noptions timeout:30\n')
 
-        def answer_with_the_second_node():
+        def answer_with_the_second_node(check='restart_changes'):
             while select.select([server], [], [], 0)[0]:
                 query, client = server.recvfrom(512)
                 record = b'\xc0\x0c\0\1\0\1\0\0\0\0\0\4' + socket.inet_aton('10.77.0.2')
                 count = int(query.endswith(b'\0\1\0\1'))
                 server.sendto(query[:2] + bytes([0x81, 0x80, 0, 1, 0, count, 0, 0, 0, 0]) + query[12:] + record * count,
                               client)
-            return findings(self.exporter).get('restart_changes')
+            return findings(self.exporter).get(check)
 
+        with_resolver = ('unshare', '--mount', '--propagation', 'unchanged',
+                         'sh', '-c', f'mount --bind {resolver} /etc/resolv.conf && exec "$@"', '-')
         for loaded in (device(), None):
-            with self.subTest(loaded), self.running(conf(2, device=loaded), run_as=(
-                    'unshare', '--mount', '--propagation', 'unchanged',
-                    'sh', '-c', f'mount --bind {resolver} /etc/resolv.conf && exec "$@"', '-')):
+            with self.subTest(loaded), self.running(conf(2, device=loaded), run_as=with_resolver):
                 self.write(conf(2, device=device(host='arbiter.example')))
                 wait_until(lambda: card(self.exporter).get('not_compared') == 'a name server has not answered yet',
                            case.READ_SECONDS, 'it waits for the name')
                 self.assertNotIn('restart_changes', findings(self.exporter))
                 said = wait_until(answer_with_the_second_node, case.READ_SECONDS, 'the name has resolved')
                 self.assertRegex(said, f'fails the check qnetd_on_a_node.*{HELD_BACK}')
+
+        named = device(host='arbiter.example')
+        with self.subTest('the same host needs no new answer'), self.running(conf(2, device=named),
+                                                                             run_as=with_resolver):
+            wait_until(lambda: answer_with_the_second_node('qnetd_on_a_node'), case.READ_SECONDS, 'it has resolved')
+            self.assert_verdict(conf(2, device=named | {'model': 'nte'}), APPLY)
 
 
 if __name__ == '__main__':
